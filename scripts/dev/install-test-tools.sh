@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the tools that the full test tier and lint.sh use: missing Debian packages (as root or with sudo), and inside this checkout locked
-# npm packages, PowerShell, promtool, nginx and OpenSSL for Arm64. The default test tier needs none of them.
+# npm packages, PowerShell, promtool, nginx, PostgreSQL and OpenSSL for Arm64. The default test tier needs none of them.
 #   --openstack   instead unpacks Debian 12's Keystone and Nova into artifacts/openstack (about 350 MB), for OpenStackGuideSpec
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
@@ -14,6 +14,16 @@ unpack() {
     (cd "$folder.partial" && apt-get -qq download "$@" "${packages[@]}" &&
       printf '%s\n' ./*.deb | xargs -I {} dpkg-deb -x {} . && rm ./*.deb) &&
     mv "$folder.partial" "$folder"
+}
+
+# Its programs need the libraries that were unpacked beside them, so each gets a wrapper in bin.
+unpack_postgresql() {
+  local root=$PWD/artifacts/postgresql program
+  unpack "$root" postgresql && mkdir "$root/bin" || return
+  for program in "$root"/usr/lib/postgresql/*/bin/{initdb,postgres}; do
+    printf '#!/usr/bin/env bash\nLD_LIBRARY_PATH=%q exec %q "$@"\n' "$root/usr/lib/$(uname -m)-linux-gnu" "$program" >"$root/bin/${program##*/}"
+  done
+  chmod +x "$root"/bin/*
 }
 
 if [[ $* == --openstack ]]; then
@@ -77,6 +87,11 @@ fi
 if [[ ! -d artifacts/nginx ]]; then
   echo "Unpacking nginx"
   unpack artifacts/nginx nginx || echo "warning: nginx could not be downloaded, so the test behind a proxy will be skipped." >&2
+fi
+
+if ! compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null && [[ ! -d artifacts/postgresql/bin ]]; then
+  echo "Unpacking PostgreSQL"
+  unpack_postgresql || echo "warning: PostgreSQL could not be downloaded, so the test of a failing database will be skipped." >&2
 fi
 
 PATH=$PATH:artifacts/tools command -v pwsh >/dev/null || dotnet tool install PowerShell --version 7.6.10 --tool-path artifacts/tools

@@ -29,7 +29,7 @@ internal sealed record LocalCluster(NodeAddress DefaultAddress, string Home)
             return await OpenDefaultAsync(address => open(address, cancel));
 
         var failures = new List<string>();
-        var nodes = Array.FindAll(ReadNodes(failures), node => node.IsLoopback);
+        var nodes = Array.FindAll(ReadNodes(failures), node => node is { IsLoopback: true, Pbm.Port: > 0 });
         var first = new FirstConnection(open);
         if (await first.OpenAsync(nodes.Select(node => node.Pbm), cancel) is { } connection)
         {

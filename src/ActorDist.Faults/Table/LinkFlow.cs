@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Faults.Links;
 using ActorDist.Cluster.Faults.Table;
 
 namespace ActorDist.Faults.Table;
@@ -12,6 +13,12 @@ internal sealed class LinkFlow(PeerLink peer, string channel)
 
     /// <summary>The counters for outgoing frames.</summary>
     public LinkCounter Sent => _outgoing;
+
+    /// <summary>The counters for incoming frames.</summary>
+    public LinkCounter Received => _incoming;
+
+    /// <summary>For a peer that is no node, and so cannot delay its own frames.</summary>
+    public LinkRule IncomingRule => peer.Incoming;
 
     public bool IsIncomingCut => peer.Incoming.IsCut;
 

@@ -57,6 +57,9 @@ public sealed class NodeFaults : ILinkFaults
     /// <summary>Changes whenever the node directory does.</summary>
     internal long NamesVersion => _directory.Version;
 
+    /// <summary>Completes when the rules next change.</summary>
+    internal Task NextChange => Volatile.Read(ref _changed).Task;
+
     /// <summary>A monotonic timestamp.</summary>
     internal static TimeSpan Now => Stopwatch.GetElapsedTime(0);
 
@@ -126,7 +129,7 @@ public sealed class NodeFaults : ILinkFaults
         while (true)
         {
             // Capture the task before the check, so that a concurrent change is not missed.
-            var changed = Volatile.Read(ref _changed).Task;
+            var changed = NextChange;
             if (IsConnectable(peer))
                 return;
             await changed.WaitAsync(cancellation);

@@ -4,6 +4,7 @@ using ActorDist.Dashboard.Page;
 using ActorDist.Faults;
 using ActorDist.Faults.Links;
 using ActorDist.Faults.Tested;
+using ActorDist.Harness.Applications;
 using ActorDist.Management.Timelines;
 using Microsoft.AspNetCore.Http;
 
@@ -37,6 +38,7 @@ internal sealed class AgentRoutes(AppAgent agent)
             "POST /v1/faults/node" => await BreakAsync(http),
             "DELETE /v1/faults/node" => Heal(),
             "PUT /v1/faults/node/clock" => Error(StatusCodes.Status403Forbidden, "The clock of an application cannot be skewed."),
+            _ when agent.NonMember is { } outside => Describe(route, outside),
             _ when agent.View is { } view => await DescribeAsync(route, view, http),
             _ => Error(StatusCodes.Status503ServiceUnavailable, "The application's actor system has not started."),
         };
@@ -49,20 +51,41 @@ internal sealed class AgentRoutes(AppAgent agent)
         "GET /cluster/gossip" => new Answer(new { Report = await view.GossipAsync(After(http), http.RequestAborted) }),
         "GET /v1/health" => new Answer(view.Health()),
         "GET /v1/doctor" => new Answer(view.Diagnosis()),
-        "GET /cluster/overview" => new Answer(new
-        {
-            SelfNode = agent.Identity.Name,
-            Time = DateTimeOffset.UtcNow,
-            Features = Array.Empty<string>(),
-            ShardCounts = new { },
-            Nodes = view.Reports(),
-        }),
+        "GET /cluster/overview" => Overview(view.Reports()),
         _ => Error(StatusCodes.Status404NotFound, $"The lab has no route {route}. The application is on port {agent.Peers.Self.AppPort}."),
     };
 
-    private Answer Readiness() => agent.Obstacle is { } obstacle
-        ? new Answer(new { Ready = false, Reasons = (string[])[obstacle] }, StatusCodes.Status503ServiceUnavailable)
-        : new Answer(new { Ready = true, Reasons = Array.Empty<string>() });
+    private Answer Describe(string route, NonMemberView view) => route switch
+    {
+        "GET /cluster/members" => new Answer(NonMemberView.Members),
+        "GET /v1/health" => new Answer(view.Health()),
+        "GET /v1/doctor" => new Answer(new { Status = "unknown", Checks = Array.Empty<object>() }),
+        "GET /cluster/overview" => Overview(reports: []),
+        _ => Error(StatusCodes.Status404NotFound, $"{agent.Identity.Name} is no cluster member, so it has no route {route}."),
+    };
+
+    private Answer Overview(IEnumerable<object> reports) => new(new
+    {
+        SelfNode = agent.Identity.Name,
+        Time = DateTimeOffset.UtcNow,
+        Features = Array.Empty<string>(),
+        ShardCounts = new { },
+        Nodes = reports,
+    });
+
+    private Answer Readiness()
+    {
+        if (agent.LastingObstacle is { } lasting)
+            return NotReady(lasting, AgentSettings.StuckState);
+        if (agent.Obstacle is { } obstacle)
+            return NotReady(obstacle, state: null);
+
+        var state = agent.NonMember is null ? null : AgentSettings.NonMemberState;
+        return new Answer(new { Ready = true, Reasons = Array.Empty<string>(), State = state });
+
+        static Answer NotReady(string reason, string? state) =>
+            new(new { Ready = false, Reasons = (string[])[reason], State = state }, StatusCodes.Status503ServiceUnavailable);
+    }
 
     private Answer Events(HttpContext http)
     {

@@ -41,9 +41,16 @@ internal sealed class AgentView
     {
         _ when _cluster.IsTerminated => "Its actor system has ended.",
         MemberStatus.Up => null,
-        MemberStatus.Removed => "It has not joined the cluster.",
-        var status => $"Its member status is {status}. To see why, run: pbm cluster gossip",
+        MemberStatus.Removed => $"{JoinAdvice.Of(_system)}",
+        var status => UnmetMinimum ?? $"Its member status is {status}. To see why, run: pbm cluster gossip",
     };
+
+    private string? UnmetMinimum => _cluster.SelfMember.Status is MemberStatus.Joining or MemberStatus.WeaklyUp
+        ? MemberMinimum.Unmet(_cluster.Settings, _cluster.State.Members)
+        : null;
+
+    /// <summary>Why the node stays Joining although all nodes have joined, or null.</summary>
+    public string? LastingObstacle(int expectedMembers) => _cluster.State.Members.Count >= expectedMembers ? UnmetMinimum : null;
 
     public MembersView Members()
     {
@@ -96,17 +103,9 @@ internal sealed class AgentView
         var upCount = nodes.Count(node => node.State is "up");
         var causes = _problems.Problems.Select(problem => $"{problem.Describe()} {problem.Remedy}").ToList();
         var members = nodes.Count == 0 ? "Not a member of a cluster." : $"{upCount} of {nodes.Count} members are up and reachable.";
-        var rules = _faults.Rules();
         var status = upCount == nodes.Count && upCount > 0 ? "ok" : "warning";
-        return new HealthView(
-            _faults.Self,
-            causes.Count > 0 ? "critical" : status,
-            $"{members} {(causes.Count == 0 ? "No problems found." : $"Problems: {causes.Count}.")}",
-            new Dictionary<string, string>(StringComparer.Ordinal),
-            nodes,
-            causes,
-            rules.Any(fault => fault.Rule.IsCut) ? ["pbm fault heal"] : [],
-            rules.Count > 0 ? [$"Injected faults: {string.Join(", ", rules.Select(fault => $"{fault.Link} {fault.Rule}"))}."] : []);
+        var message = $"{members} {(causes.Count == 0 ? "No problems found." : $"Problems: {causes.Count}.")}";
+        return HealthOf(_faults, causes.Count > 0 ? "critical" : status, message, nodes, causes);
 
         HealthView.Seen Describe(Member member)
         {
@@ -114,6 +113,22 @@ internal sealed class AgentView
             var word = isSuspected && member.Status != MemberStatus.Down ? "unreachable" : $"{member.Status}".ToLowerInvariant();
             return new HealthView.Seen(NameOf(member), word, IsReplica: false, isSuspected);
         }
+    }
+
+    /// <summary>Adds the injected faults and their repair.</summary>
+    public static HealthView HealthOf(
+        NodeFaults faults, string status, string message, IReadOnlyList<HealthView.Seen> nodes, IReadOnlyList<string> causes)
+    {
+        var rules = faults.Rules();
+        return new HealthView(
+            faults.Self,
+            status,
+            message,
+            new Dictionary<string, string>(StringComparer.Ordinal),
+            nodes,
+            causes,
+            rules.Any(fault => fault.Rule.IsCut) ? ["pbm fault heal"] : [],
+            rules.Count > 0 ? [$"Injected faults: {string.Join(", ", rules.Select(fault => $"{fault.Link} {fault.Rule}"))}."] : []);
     }
 
     private static MemberView ViewOf(Member member) =>

@@ -7,6 +7,8 @@ using ActorDist.Harness.Applications;
 using ActorDist.Management.Membership;
 using ActorDist.Management.Problems;
 using Akka.Actor;
+using Akka.Cluster;
+using Akka.Configuration;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -20,11 +22,15 @@ namespace ActorDist.Agent;
 /// </summary>
 internal sealed class AppAgent
 {
+    private const string ClusteringAdvice = "Its actor system does not use Akka.Cluster. Call WithClustering, or set akka.actor.provider "
+        + "to cluster. If it is meant to stay outside the cluster, put it in a group with \"member\": false in actordist.json.";
+
     private readonly AgentSettings _settings;
     private readonly AgentShutdown _shutdown = new();
     private volatile AgentView? _view;
     private volatile IHostApplicationLifetime? _host;
     private volatile bool _isListening;
+    private volatile bool _lacksClustering;
 
     private AppAgent(AgentSettings settings)
     {
@@ -32,6 +38,7 @@ internal sealed class AppAgent
         Peers = new AgentPeers(settings.Home, settings.Node);
         Events = new AgentEvents(settings.Node);
         Identity = new TestedIdentity(settings.Node, Peers.Names, OnListening);
+        NonMember = settings.IsMember ? null : new NonMemberView(Identity.Faults);
     }
 
     /// <summary>Null unless the launcher started this process.</summary>
@@ -46,11 +53,18 @@ internal sealed class AppAgent
     /// <summary>Null until the actor system has started.</summary>
     public AgentView? View => _view;
 
+    /// <summary>Null for a cluster member. Any other node has no <see cref="View"/>.</summary>
+    public NonMemberView? NonMember { get; }
+
     /// <summary>Why the node is not ready, or null.</summary>
     public string? Obstacle
     {
         get
         {
+            if (NonMember is not null)
+                return NonMember.Obstacle(_host);
+            if (_lacksClustering)
+                return ClusteringAdvice;
             if (!_isListening)
                 return AgentSettings.SetupAdvice;
             if (_view is not { } view)
@@ -61,18 +75,8 @@ internal sealed class AppAgent
         }
     }
 
-    private string Overrides => $$"""
-        akka.remote.dot-netty.tcp {
-          hostname = "{{Peers.Self.Host}}"
-          public-hostname = "{{Peers.Self.Host}}"
-          port = {{Peers.Self.Port}}
-          public-port = {{Peers.Self.Port}}
-        }
-        {{TestedTransport.Hocon}}
-
-        # The nodes start together, so the first attempt to join is often too early.
-        akka.cluster.seed-node-timeout = 1s
-        """;
+    /// <summary>Why waiting will not make the node ready, or null.</summary>
+    public string? LastingObstacle => _lacksClustering ? ClusteringAdvice : _view?.LastingObstacle(_settings.Members.Count);
 
     public static void Start()
     {
@@ -89,15 +93,22 @@ internal sealed class AppAgent
         LaunchedNode.Current = new LaunchedNode(agent.Peers.Find) { Palettes = [new LinkPalette(settings.Home)] };
         TestedIdentity.Starting[agent.Peers.Self.Port] = agent.Identity;
         var extension = $"akka.extensions = [\"{typeof(AgentExtension).FullName}, {typeof(AgentExtension).Assembly.GetName().Name}\"]";
-        Environment.SetEnvironmentVariable(AgentSettings.HoconVariable, $"{agent.HoconWith([])}\n{extension}");
-        HostInterceptor.Install(agent.Configure, new KestrelEndpoints(agent.Peers.Self, settings.ChosenUrls));
+        var overrides = NodeOverrides.Of(settings, agent.Peers.Self, system: null, own: null);
+        Environment.SetEnvironmentVariable(AgentSettings.HoconVariable, $"{overrides}\n{extension}");
+        HostInterceptor.Install(agent.Configure, new KestrelEndpoints(agent.Peers.Self, settings.ChosenUrls), agent.OnBuilt);
+        foreach (var dependency in settings.Dependencies)
+            DependencyLink.Start(dependency, agent.Peers.Self.NamedPorts![dependency.Name], agent.Identity.Faults);
         new AgentServer(new AgentRoutes(agent).ServeAsync).StartAsync(agent.Peers.Self.HttpPort).GetAwaiter().GetResult();
     }
 
     /// <summary>Starts the reports. The node also joins here if its settings could not name the seeds.</summary>
     public void Attach(ActorSystem system)
     {
-        if (_view is not null)
+        if (_view is not null || !_settings.IsMember)
+            return;
+
+        _lacksClustering = ((ExtendedActorSystem)system).Provider is not IClusterActorRefProvider;
+        if (_lacksClustering)
             return;
 
         if (ClusterDashboard.Find(system) is null)
@@ -107,24 +118,25 @@ internal sealed class AppAgent
         _view = new AgentView(system, Identity.Faults);
 
         var cluster = AkkaCluster.Get(system);
-        if (cluster.Settings.SeedNodes.IsEmpty)
-            cluster.JoinSeedNodes(SeedsOf(cluster.SelfAddress.Protocol, system.Name).Select(Address.Parse));
+        if (cluster.Settings.SeedNodes.IsEmpty && !_settings.OwnJoin)
+            cluster.JoinSeedNodes(_settings.Seeds.Select(seed => Address.Parse($"{cluster.SelfAddress.Protocol}://{system.Name}@{seed}")));
     }
 
     private void Configure(AkkaConfigurationBuilder akka, IServiceProvider services)
     {
         _host = services.GetService<IHostApplicationLifetime>();
-        var usesTls = akka.Configuration.HasValue && akka.Configuration.Value.GetBoolean("akka.remote.dot-netty.tcp.enable-ssl");
-        var seeds = HostedSystemName.Of(akka) is { } system ? SeedsOf(usesTls ? "akka.ssl.tcp" : "akka.tcp", system) : [];
-        akka.AddHocon(HoconWith(seeds), HoconAddMode.Prepend)
-            .WithExtension<ProblemWatch.Provider>()
-            .AddStartup((started, _) => Attach(started));
+        var own = akka.Configuration.GetOrElse(Config.Empty);
+        akka.AddHocon(NodeOverrides.Of(_settings, Peers.Self, HostedSystemName.Of(akka), own), HoconAddMode.Prepend);
+        if (_settings.IsMember)
+            akka.WithExtension<ProblemWatch.Provider>().AddStartup((started, _) => Attach(started));
     }
 
-    private IEnumerable<string> SeedsOf(string scheme, string system) => _settings.Seeds.Select(seed => $"{scheme}://{system}@{seed}");
-
-    private string HoconWith(IEnumerable<string> seeds) =>
-        $"{Overrides}\nakka.cluster.seed-nodes = [{string.Join(", ", seeds.Select(seed => $"\"{seed}\""))}]\n{_settings.Hocon}";
+    /// <summary>A member's host matters only if it runs the actor system.</summary>
+    private void OnBuilt(IHost host)
+    {
+        if (!_settings.IsMember)
+            _host = host.Services.GetService<IHostApplicationLifetime>();
+    }
 
     private void OnListening(ActorSystem system, string address, bool hasStarted)
     {

@@ -12,8 +12,12 @@ namespace ActorDist.Agent;
 internal sealed class HostInterceptor(Action<AkkaConfigurationBuilder, IServiceProvider> configure, KestrelEndpoints endpoints)
     : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>
 {
-    public static void Install(Action<AkkaConfigurationBuilder, IServiceProvider> configure, KestrelEndpoints endpoints) =>
-        DiagnosticListener.AllListeners.Subscribe(new HostInterceptor(configure, endpoints));
+    /// <summary>Gets each host that the program has built.</summary>
+    public Action<IHost>? Built { get; init; }
+
+    public static void Install(
+        Action<AkkaConfigurationBuilder, IServiceProvider> configure, KestrelEndpoints endpoints, Action<IHost>? built = null) =>
+        DiagnosticListener.AllListeners.Subscribe(new HostInterceptor(configure, endpoints) { Built = built });
 
     public void OnNext(DiagnosticListener value)
     {
@@ -27,6 +31,10 @@ internal sealed class HostInterceptor(Action<AkkaConfigurationBuilder, IServiceP
         {
             host.ConfigureAppConfiguration((_, settings) => endpoints.Move(settings));
             host.ConfigureServices((_, services) => Intercept(services));
+        }
+        else if (value is { Key: "HostBuilt", Value: IHost built })
+        {
+            Built?.Invoke(built);
         }
     }
 

@@ -11,7 +11,7 @@ internal sealed class LinkPalette(string home) : CommandPaletteHandler(Definitio
         Define("partition", "partitions the network into two groups: fault partition -a n1,n2 -b n3")
             .WithArgument(b => b.WithName("a").WithDescription("one side, names separated by commas").WithSwitch("-a").IsMandatory(true))
             .WithArgument(b => b.WithName("b").WithDescription("the other side").WithSwitch("-b").IsMandatory(true)).Build(),
-        WithEnds(Define("cut", "breaks the link between two nodes: fault cut --from n1 --to n2")).Build(),
+        WithEnds(Define("cut", "breaks the link to a node or a dependency: fault cut --from n1 --to n2")).Build(),
         WithEnds(Define("slow", "slows links, all of them without --from and --to: fault slow --delay 100ms --from n1"))
             .WithArgument(b => b.WithName("delay").WithDescription("the added delay")
                 .WithSwitch("-d").WithSwitch("--delay").IsMandatory(true))

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using ActorDist.Harness.Processes;
+using ActorDist.Lab.AppInit;
 using ActorDist.Lab.Checking;
 using ActorDist.Lab.Cloud;
 using ActorDist.Lab.Cloud.Servers;
@@ -49,7 +50,7 @@ internal static class LabCommand
     {
         var cluster = ClusterCommand.Create();
         cluster.Add(DashboardCommand.Create());
-        return [DemoCommand.Create(mutants), cluster, CloudCommand.Create(), WebServerCommand.Create()];
+        return [DemoCommand.Create(mutants), cluster, InitCommand.Create(), CloudCommand.Create(), WebServerCommand.Create()];
     }
 
     /// <summary>Makes the examples in the help name commands that the user has.</summary>

@@ -37,12 +37,16 @@ public sealed class AppProjectTests : IDisposable
     }
 
     [Theory]
-    [InlineData("""{ "traffic": { "route": "/orders" } }""", "at $.traffic.route. Give traffic once, as an object with the fields routes")]
+    [InlineData("""{ "traffic": { "route": "/orders" } }""", "at $.traffic.route. There is no field 'route'. Did you mean 'routes'?")]
     [InlineData("""{ "traffic": { "routes": "/orders" } }""", "at $.traffic.routes. Give it once, as a list")]
-    [InlineData("""{ "env": { "A": "1" }, "env": { "B": "2" } }""", "at $.env. Give env once")]
+    [InlineData("""{ "env": { "A": "1" }, "env": { "B": "2" } }""", "at $.env. Give it once, as an object")]
     [InlineData("""{ "env": { "A": "1", "A": "2" } }""", "each name appears once")]
-    [InlineData("""{ "env": { "Logging": { "Level": "Debug" } } }""", "at $.env.Logging. Give env once")]
-    [InlineData("{\n  \"arguments\": [] }", "in line 2, at $.arguments. It must be one JSON object with the fields args")]
+    [InlineData("""{ "env": { "Logging": { "Level": "Debug" } } }""", "at $.env.Logging. Give it once, as a string, number")]
+    [InlineData("{\n  \"arguments\": [] }", "in line 2, at $.arguments. There is no field 'arguments'. Did you mean 'args'?")]
+    [InlineData("""{ "groups": { "a.b": { "cuont": 2 } } }""", "Did you mean 'count'? The fields are: project, count")]
+    [InlineData("""{ "check": { "occurrences": 1.5 } }""", "at $.check.occurrences. Give it once, as a whole number")]
+    [InlineData("""{ "args": ["a" "b"] }""", "It is not valid JSON")]
+    [InlineData("""{ "check": { "faults": [null] } }""", "has null in check.faults")]
     public void A_mistake_in_the_projects_file_is_named(string text, string cause)
     {
         Write("app/actordist.json", text);

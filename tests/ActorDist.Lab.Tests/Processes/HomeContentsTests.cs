@@ -1,3 +1,4 @@
+using ActorDist.Harness.Applications;
 using ActorDist.Harness.Processes;
 using ActorDist.Lab.Launcher;
 using ActorDist.Testbed.Processes;
@@ -44,6 +45,20 @@ public sealed class HomeContentsTests : IDisposable
         string[] kept = [".gitignore", "n1/data/backups/monday.backup"];
         Assert.Equivalent(kept.Select(file => Path.GetFullPath(_folder[file])), Files(), strict: true);
         HomeContents.RequireNoForeignData(_home, ClusterSpec.Of(1, "lab", freePorts: false, []));
+    }
+
+    [Fact]
+    public void A_fresh_start_deletes_an_applications_own_backups_but_not_those_of_the_node_before_it()
+    {
+        Write("{ \"runtimeOptions\": {} }", "n1/data/backups/monday.backup", "build/App.runtimeconfig.json");
+        HomeContents.Delete(_home);
+        new AppFolders(_folder["n1"]).Install(new AppBuild("App.csproj", _folder["build/App.dll"], [], []));
+        Write($"{Ended}", "n1/pid", "n1/data/backups/orders.zip");
+
+        HomeContents.Delete(_home);
+
+        string[] kept = [".gitignore", "build/App.runtimeconfig.json", "n1/data/backups/monday.backup"];
+        Assert.Equivalent(kept.Select(file => Path.GetFullPath(_folder[file])), Files(), strict: true);
     }
 
     [Fact]

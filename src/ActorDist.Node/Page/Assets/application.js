@@ -38,7 +38,8 @@ export class ApplicationView {
     render(find('#old-code'), [`Old code runs on ${oldNodes.join(', ')}. To load your changes, run `, h('code', {}, code?.restart)]);
     if (!code?.app) return;
 
-    const nodes = [...model.nodes.values()];
+    const { nonMembers } = code.app;
+    const nodes = [...model.nodes.values()].filter(node => !nonMembers.includes(node.name));
     /** @type {Report[]} */
     const reports = nodes.filter(node => node.fresh && node.process === 'running').map(node => node.report);
     const silent = nodes.filter(node => node.process !== 'ended' && !reports.includes(node.report)).map(node => node.name);
@@ -107,7 +108,7 @@ export class ApplicationView {
       const report = reports.find(each => each.node === node);
       const state = h('span', { class: states[node] === 'up' ? 'state-good' : 'state-bad' }, states[node]);
       const address = h('a', { href: app?.addresses[node], target: '_blank' }, app?.addresses[node]);
-      if (!report) return [node, state, address, '', '', '', '', '', ''];
+      if (!report) return [node, state, address, app?.nonMembers.includes(node) ? 'no member' : '', '', '', '', '', ''];
       const code = oldNodes.includes(node) ? h('span', { class: 'state-warn' }, 'old') : 'current';
       return [
         node, state, address, report.roles.join(', '), code, `${report.shards.length}`, `${entitiesIn(report.shards)}`,

@@ -23,10 +23,12 @@ const isCut = ({ links }, a, b) => links[`${a}>${b}`] === 'cut' || links[`${b}>$
 /** @param {string[]} nodes */
 const pairsOf = nodes => nodes.flatMap((a, i) => nodes.slice(i + 1).map(b => [a, b]));
 
-/** The pairs of living nodes with an injected fault between them. @param {Frame} frame */
+/** The pairs of living nodes or dependencies with an injected fault between them. @param {Frame} frame */
 function faultyLinks(frame) {
   if (Object.keys(frame.links).length === 0) return [];
-  return pairsOf(nodesThat(frame, state => !isAbsent(state))).filter(([a, b]) => frame.links[`${a}>${b}`] ?? frame.links[`${b}>${a}`]);
+  const dependencies = new Set(Object.keys(frame.links).flatMap(link => link.split('>')).filter(end => !(end in frame.states)));
+  const ends = [...nodesThat(frame, state => !isAbsent(state)), ...dependencies];
+  return pairsOf(ends).filter(([a, b]) => frame.links[`${a}>${b}`] ?? frame.links[`${b}>${a}`]);
 }
 
 /** The injected faults, as keys that can be compared between moments. @param {Frame} frame */

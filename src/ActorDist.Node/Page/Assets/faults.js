@@ -93,7 +93,7 @@ export class Faults {
     const [{ isLab }, node] = [this.#source, this.selected];
     const first = Math.max(0, alive.indexOf(node));
     const minority = [...alive, ...alive].slice(first, first + Math.max(1, Math.floor((alive.length - 1) / 2)));
-    const peers = alive.filter(name => name !== node);
+    const peers = [...alive.filter(name => name !== node), ...this.#source.code?.app?.dependencies ?? []];
     if (!peers.includes(this.#peer)) this.#peer = peers[0] ?? '';
     /** @type {(id: string, label: string, side: string[]) => import('./render.js').Child} */
     const partition = (id, label, side) => this.#button(id, label, `Cutting off ${side.join(', ')}`,

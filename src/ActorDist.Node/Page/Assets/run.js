@@ -13,7 +13,7 @@ import { Histories } from './history.js';
  */
 /** @typedef {{ state: string, rate: number, audit: Audit, requests: TrafficRequest[], answers?: Answers }} Traffic */
 /** @typedef {import('./answers.js').Answers} Answers */
-/** @typedef {{ name: string, routes: string[], addresses: Record<string, string> }} App */
+/** @typedef {{ name: string, routes: string[], addresses: Record<string, string>, dependencies: string[], nonMembers: string[] }} App */
 /** @typedef {{ at: number, epoch: number, names: string[] }} ReplicaSet */
 /** @typedef {{ number: number, button: string, endedAt?: number | null, error?: string | null }} Press */
 /** @typedef {{ oldNodes: string[], restart: string, app: App | null }} Code */

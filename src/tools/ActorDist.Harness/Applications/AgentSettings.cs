@@ -10,6 +10,23 @@ internal sealed record AgentSettings(string Home, string Node, IReadOnlyList<str
     /// <summary>The URLs among the user's arguments and variables. The agent leaves a Kestrel endpoint with one of these alone.</summary>
     public IReadOnlyList<string> ChosenUrls { get; init; } = [];
 
+    /// <summary>All nodes that are meant to be cluster members, each HOST:PORT.</summary>
+    public IReadOnlyList<string> Members { get; init; } = [];
+
+    /// <summary>Whether this node is one of them.</summary>
+    public bool IsMember { get; init; } = true;
+
+    /// <summary>Whether the application joins in its own way, instead of through <see cref="Seeds"/>.</summary>
+    public bool OwnJoin { get; init; }
+
+    public IReadOnlyList<AppDependency> Dependencies { get; init; } = [];
+
+    /// <summary>The state in <c>/ready</c> of a node that is no member, once it has started.</summary>
+    public const string NonMemberState = "non-member";
+
+    /// <summary>The state in <c>/ready</c> of a node that waiting will not make ready.</summary>
+    public const string StuckState = "stuck";
+
     /// <summary>The environment variable that holds these settings as JSON.</summary>
     public const string Variable = "ACTORDIST_AGENT";
 
@@ -21,6 +38,9 @@ internal sealed record AgentSettings(string Home, string Node, IReadOnlyList<str
 
     /// <summary>Begins the line that the agent logs when an actor system has taken its settings.</summary>
     public const string FoundLine = "ActorDist found the actor system";
+
+    /// <summary>Begins the line that the agent logs when a dependency does not accept a connection.</summary>
+    public const string UnreachableLine = "ActorDist could not connect to";
 
     public const string SetupAdvice =
         "No actor system has taken the launcher's settings. Without Akka.Hosting, add before ActorSystem.Create: "

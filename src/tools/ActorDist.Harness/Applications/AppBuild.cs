@@ -17,6 +17,18 @@ internal sealed record AppBuild(string Project, string Assembly, IReadOnlyList<s
     /// <summary>The project's <c>StartArguments</c>.</summary>
     public IReadOnlyList<string> RunArguments { get; init; } = [];
 
+    public string? UserSecretsId { get; init; }
+
+    /// <summary>Null unless <c>actordist.json</c> has groups.</summary>
+    public AppGroup? Group { get; init; }
+
+    [JsonIgnore]
+    public bool IsMember => Group?.IsMember ?? true;
+
+    /// <summary>The same for all builds that replace each other. Two groups may share a project.</summary>
+    [JsonIgnore]
+    public (string Project, string? Group) Origin => (Project, Group?.Name);
+
     /// <summary>Only a build that has no snapshot yet has this. A snapshot keeps it in a file.</summary>
     [JsonIgnore]
     public BuildInputs? Inputs { get; init; }

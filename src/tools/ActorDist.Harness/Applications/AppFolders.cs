@@ -6,6 +6,12 @@ namespace ActorDist.Harness.Applications;
 /// <param name="node">The node's folder.</param>
 internal sealed class AppFolders(string node)
 {
+    /// <summary>The folder in an ActorDist node's data that outlasts a fresh start.</summary>
+    public const string Backups = "backups";
+
+    /// <summary>Where those backups wait while an application uses the node's folder.</summary>
+    private readonly string _backupsAside = Path.Combine(node, "actordist-backups");
+
     /// <summary>Its working directory and content root.</summary>
     public string Data { get; } = Path.Combine(node, "data");
 
@@ -15,29 +21,39 @@ internal sealed class AppFolders(string node)
     /// <summary>The build's runtime settings, with the agent added.</summary>
     public string RuntimeConfig { get; } = Path.Combine(node, "runtimeconfig.json");
 
+    /// <summary>Whether this is an application's node.</summary>
+    public bool IsInstalled => File.Exists(new CopiedFolder(Program).RecordFile);
+
     /// <summary>Gives the node a build. It must not be running.</summary>
     /// <returns>The files that the build has changed, but that stay as the application wrote them.</returns>
     public IReadOnlyList<string> Install(AppBuild build)
     {
-        Directory.CreateDirectory(Data);
+        var entries = Directory.CreateDirectory(Data).EnumerateFileSystemInfos().Take(2).ToList();
+        if (!IsInstalled && entries is [DirectoryInfo { Name: Backups } backups] && !Directory.Exists(_backupsAside))
+        {
+            backups.MoveTo(_backupsAside);
+            Console.Error.WriteLine($"note: the earlier cluster's backups are in {_backupsAside} until the next --fresh.");
+        }
+
         var program = new CopiedFolder(Program).UpdateFrom(build.Folder).Select(name => Path.Combine(Program, name));
         var content = build.Content is null ? [] : new CopiedFolder(Data).UpdateFrom(build.Content);
         File.WriteAllText(RuntimeConfig, WithAgent(Path.ChangeExtension(build.Assembly, "runtimeconfig.json")));
         return [.. program, .. content.Select(name => Path.Combine(Data, name))];
     }
 
-    /// <summary>Deletes all but <see cref="Data"/>, if this is an application's node.</summary>
+    /// <summary>Deletes the rest of an application's node. <see cref="Data"/> must have been deleted.</summary>
     public void DeleteProgram()
     {
-        var record = new CopiedFolder(Program).RecordFile;
-        if (!File.Exists(record))
+        if (!IsInstalled)
             return;
 
         if (Directory.Exists(Program))
             Directory.Delete(Program, recursive: true);
         File.Delete(RuntimeConfig);
         File.Delete(new CopiedFolder(Data).RecordFile);
-        File.Delete(record);
+        File.Delete(new CopiedFolder(Program).RecordFile);
+        if (Directory.Exists(_backupsAside))
+            Directory.Move(_backupsAside, Path.Combine(Directory.CreateDirectory(Data).FullName, Backups));
     }
 
     /// <summary>Makes the program load the agent, and run on the frameworks that the agent requires.</summary>

@@ -8,8 +8,8 @@ internal static partial class AppLog
     private const int ShownErrors = 6;
     private const int ShownLines = 6;
 
-    /// <summary>The first errors of the latest start, then its last lines. If Akka did not take our settings, also the fix.</summary>
-    public static IEnumerable<string> Explain(IReadOnlyList<string> log)
+    /// <summary>The first errors of the latest start, then its last lines, and then the remedy for each cause that they show.</summary>
+    public static IEnumerable<string> Explain(IReadOnlyList<string> log, int? exitCode = null)
     {
         var start = log.ToList().FindLastIndex(line => line.StartsWith(AgentSettings.StartLine, StringComparison.Ordinal));
         var lines = log.Skip(start + 1).Where(line => !Frame().IsMatch(line)).ToList();
@@ -23,11 +23,28 @@ internal static partial class AppLog
             && !lines.Exists(line => line.StartsWith(AgentSettings.FoundLine, StringComparison.Ordinal));
         if (start >= 0 && hasOwnSettings)
             shown.Add(AgentSettings.SetupAdvice);
-        if (lines.Exists(line => line.Contains("Cannot read keys", StringComparison.Ordinal)))
-            shown.Add("A node has no keyboard. Wait with Console.ReadLine() or ActorSystem.WhenTerminated instead of Console.ReadKey().");
-        if (lines.Exists(line => line.Contains("address already in use", StringComparison.OrdinalIgnoreCase)))
-            shown.Add("The nodes share this machine. To give each its own port, pass for example: --env Metrics__Port={port:metrics}");
+        shown.AddRange(Remedies(lines, exitCode));
         return shown;
+    }
+
+    private static IEnumerable<string> Remedies(List<string> lines, int? exitCode)
+    {
+        if (lines.Exists(line => line.Contains("Cannot read keys", StringComparison.Ordinal)))
+        {
+            yield return "A node has no keyboard. Wait with Console.ReadLine() or ActorSystem.WhenTerminated instead of Console.ReadKey().";
+        }
+
+        if (lines.Exists(line => line.Contains("address already in use", StringComparison.OrdinalIgnoreCase)))
+            yield return "The nodes share this machine. To give each its own port, pass for example: --env Metrics__Port={port:metrics}";
+        if (lines.Exists(line => line.StartsWith(AgentSettings.UnreachableLine, StringComparison.Ordinal) || Unreachable().IsMatch(line)))
+            yield return "A server that the application needs does not answer. Start it, or pass its address with --env NAME=VALUE.";
+        if (lines.Exists(MissingSetting().IsMatch))
+            yield return "If a setting is missing, pass it with --env NAME=VALUE, or choose a profile that has it with --launch-profile.";
+        if (exitCode is 0 && !lines.Exists(Error().IsMatch))
+        {
+            yield return "The program ended without an error, but a node must keep running. End it with app.Run() or await "
+                + "system.WhenTerminated. If it needs arguments, pass them with --arg.";
+        }
     }
 
     [GeneratedRegex(@"^\s*(?:at \S+\(|--- End of |$)", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
@@ -35,4 +52,20 @@ internal static partial class AppLog
 
     [GeneratedRegex(@"Exception\b|^(?:fail|crit): |\b(?:ERROR|ERR|FTL)\b", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex Error();
+
+    /// <summary>Akka.Remote's own refusals are normal while the nodes start.</summary>
+    [GeneratedRegex(
+        @"^(?!.*(?:Akka\.Remote|DotNetty|akka\.tcp)).*"
+            + @"(?:Failed to connect to|network-related or instance-specific|not possible to connect to|Unable to connect to"
+            + @"|(?:Unhandled exception|HttpRequestException).*(?:refused|not known))",
+        RegexOptions.None,
+        matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Unreachable();
+
+    [GeneratedRegex(
+        @"(?:ArgumentNull|OptionsValidation|Configuration)Exception"
+            + @"|(?:InvalidOperation|Argument|\.)Exception: .*(?:not found|missing|required|not set|not configured|not been initialized)",
+        RegexOptions.None,
+        matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex MissingSetting();
 }

@@ -14,16 +14,29 @@ internal static class AppPorts
         ("petabridge", "petabridge.cmd.port"),
     ];
 
+    public static IEnumerable<string> WellKnownNames => WellKnown.Select(port => port.Name);
+
     /// <summary>Adds a free port for each name that a node lacks. It changes nothing for ActorDist nodes.</summary>
     public static ClusterSpec Assign(ClusterSpec spec)
     {
         if (spec.App is not { } app)
             return spec;
 
-        var ofBuilds = app.Builds.SelectMany(build => build.Arguments.Concat(build.Variables));
-        var texts = ofBuilds.Concat(app.Arguments).Concat(app.Variables).Concat(spec.Settings);
-        var names = WellKnown.Select(port => port.Name).Concat(texts.SelectMany(Placeholders.PortsIn)).ToList();
-        return spec with { Nodes = [.. spec.Nodes.Select(node => node with { NamedPorts = Complete(node, names) })] };
+        // A node that keeps an older build still needs that build's ports, also those of a node that is added.
+        var earlier = spec.Nodes.SelectMany(node => node.NamedPorts?.Keys ?? []);
+        List<string> names = [.. WellKnownNames, .. app.Dependencies.Select(each => each.Name), .. NamedByUser(spec), .. earlier];
+        return spec with { Nodes = [.. spec.Nodes.Select(WithPorts)] };
+
+        // Only a member serves pbm.
+        NodeSpec WithPorts(NodeSpec node) =>
+            node with { NamedPorts = Complete(node, names), PbmPort = app.IsMember(node.Number) ? node.PbmPort : 0 };
+    }
+
+    /// <summary>The names of the ports in an application's placeholders.</summary>
+    public static IEnumerable<string> NamedByUser(ClusterSpec spec)
+    {
+        var ofBuilds = spec.App!.Builds.SelectMany(build => build.Arguments.Concat(build.Variables));
+        return ofBuilds.Concat(spec.App.Arguments).Concat(spec.App.Variables).Concat(spec.Settings).SelectMany(Placeholders.PortsIn);
     }
 
     /// <summary>The HOCON that moves the well-known ports.</summary>

@@ -181,10 +181,12 @@ internal sealed class ClusterControl(ClusterHome home)
         }
     }
 
-    /// <summary>Those of the nodes that are not ready, or do not see all of them Up.</summary>
+    /// <summary>Those of the nodes that are not ready, or do not see all the members among them Up.</summary>
     public static async Task<IReadOnlyList<string>> NotUpAsync(IReadOnlyList<NodeProcess> nodes, CancellationToken cancellation)
     {
-        var up = await Task.WhenAll(nodes.Select(node => SeesAllUpAsync(node, nodes, cancellation)));
+        var members = nodes.Where(node => node.IsMember).ToList();
+        var up = await Task.WhenAll(nodes.Select(
+            node => members.Contains(node) ? SeesAllUpAsync(node, members, cancellation) : node.Client.IsReadyAsync(cancellation)));
         return [.. nodes.Zip(up).Where(pair => !pair.Second).Select(pair => pair.First.Name)];
     }
 
@@ -195,6 +197,16 @@ internal sealed class ClusterControl(ClusterHome home)
         return waited > TimeSpan.FromSeconds(20) && await waiting[0].Client.ReasonsAsync(cancellation) is [_, ..] reasons
             ? $"{text}. {waiting[0].Name} says: {string.Join("; ", reasons)}"
             : text;
+    }
+
+    /// <exception cref="ClusterException">A node of an application reports that waiting will not make it ready.</exception>
+    public static async Task RequireNotStuckAsync(IEnumerable<NodeProcess> waiting, CancellationToken cancellation)
+    {
+        foreach (var node in waiting.Where(node => node.Spec.AppPort is not null))
+        {
+            if (await node.Client.StateAsync(cancellation) is AgentSettings.StuckState)
+                throw new ClusterException($"{node.Name} cannot start. {string.Join(' ', await node.Client.ReasonsAsync(cancellation))}");
+        }
     }
 
     private static async Task<bool> SeesAllUpAsync(
@@ -240,6 +252,7 @@ internal sealed class ClusterControl(ClusterHome home)
 
                 waitingFor = await missing();
                 var late = nodes.Where(node => waitingFor.Contains(node.Name, StringComparer.Ordinal)).ToList();
+                await RequireNotStuckAsync(late, cancellation);
                 progress.Report($"{nodes.Count - waitingFor.Count} of {nodes.Count} up"
                     + (late.Count > 0 ? $"; {await DescribeWaitAsync(late, waited.Elapsed, cancellation)}" : ""));
                 return waitingFor.Count == 0;
@@ -251,14 +264,25 @@ internal sealed class ClusterControl(ClusterHome home)
         if (!up)
         {
             var first = nodes.First(node => string.Equals(node.Name, waitingFor[0], StringComparison.Ordinal));
-            throw new ClusterException(Describe(first, $"is not up after {StartTimeout.TotalSeconds:0} s"));
+            var error = Describe(first, $"is not up after {StartTimeout.TotalSeconds:0} s");
+            if (first.Spec.AppPort is not null)
+                error += $"{Environment.NewLine}{await DescribeObstacleAsync(first, cancellation)}";
+            throw new ClusterException(error);
         }
+    }
+
+    private static async Task<string> DescribeObstacleAsync(NodeProcess node, CancellationToken cancellation)
+    {
+        if (await node.Client.IsReadyAsync(cancellation))
+            return $"{node.Name} is Up, but its cluster lacks other nodes. If they joined by their own seeds, give all the same list.";
+        var reasons = await node.Client.ReasonsAsync(cancellation);
+        return reasons.Count > 0 ? $"{node.Name} says: {string.Join(' ', reasons)}" : $"{node.Name} does not answer.";
     }
 
     /// <summary>An error about a node, with the end of its log.</summary>
     public static string Describe(NodeProcess node, string what)
     {
-        var lines = node.Spec.AppPort is null ? node.LogTail(5) : AppLog.Explain(node.LogTail(2000));
+        var lines = node.Spec.AppPort is null ? node.LogTail(5) : AppLog.Explain(node.LogTail(2000), node.ExitCode);
         return $"{node.Name} {what}. Its log is {node.ConsoleLog} and ends with:{Environment.NewLine}"
             + string.Join(Environment.NewLine, lines.Select(line => "  " + line));
     }

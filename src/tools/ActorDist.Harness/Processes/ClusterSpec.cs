@@ -43,8 +43,11 @@ internal sealed record ClusterSpec(
             ? new ClusterSpec(profile, nodes, freePorts, settings, [.. Enumerable.Range(1, nodes).Select(i => Place(i, freePorts))])
             : throw new ClusterException($"A cluster has 1 to {NodeSpec.MaxNodes} nodes; {nodes} were asked for.");
 
+    /// <summary>The nodes that join the Akka cluster. An application may have others, such as a web front end.</summary>
+    public IEnumerable<NodeSpec> Members() => Nodes.Where(node => App?.IsMember(node.Number) ?? true);
+
     /// <summary>The seed nodes.</summary>
-    public IEnumerable<NodeSpec> Seeds() => Nodes.Take(SeedCount);
+    public IEnumerable<NodeSpec> Seeds() => Members().Take(SeedCount);
 
     /// <summary>The same cluster with one more node.</summary>
     public ClusterSpec With(string name)

@@ -44,6 +44,9 @@ internal sealed class NodeProcess : OwnedProcess
             ? JsonSerializer.Deserialize<AppBuild>(File.ReadAllText(file.FullName), JsonSerializerOptions.Web)
             : null;
 
+    /// <summary>False if it runs a part of an application that does not join the Akka cluster.</summary>
+    public bool IsMember => Spec.AppPort is null || Build?.IsMember is not false;
+
     /// <summary>Identifies its running actor system. Null while it has none, as in the middle of a restart within its process.</summary>
     public long? Incarnation
     {

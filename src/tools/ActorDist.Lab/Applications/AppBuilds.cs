@@ -10,10 +10,16 @@ internal static class AppBuilds
     /// <summary>Builds each project once, and returns one build per entry.</summary>
     public static async Task<IReadOnlyList<AppBuild>> CompileAsync(AppSpec app, CancellationToken cancellation)
     {
-        var builds = new Dictionary<string, AppBuild>(StringComparer.Ordinal);
+        // A mistake in a file is reported before the slow builds.
+        var wanted = app.Builds.Select(NodeGroups.WithCurrentSettings).ToList();
+        var compiled = new Dictionary<string, AppBuild>(StringComparer.Ordinal);
         foreach (var project in app.Builds.Select(build => build.Project).Distinct(StringComparer.Ordinal))
-            builds[project] = await AppCompiler.BuildAsync(project, app.LaunchProfile, cancellation);
-        return [.. app.Builds.Select(build => builds[build.Project])];
+            compiled[project] = await AppCompiler.BuildAsync(project, app.LaunchProfile, cancellation);
+
+        var builds = wanted.ConvertAll(
+            build => compiled[build.Project] with { Arguments = build.Arguments, Variables = build.Variables, Group = build.Group });
+        builds.ForEach(AppCompiler.RequireAkka);
+        return builds;
     }
 
     /// <summary>Builds the current sources. Nodes keep their own builds. It does nothing for ActorDist nodes.</summary>
@@ -65,9 +71,8 @@ internal static class AppBuilds
         {
             spec = AppPorts.Assign(spec);
             RequireValidLaunch(home, spec);
-            var taken = app.Builds.DistinctBy(build => build.Project, StringComparer.Ordinal)
-                .ToDictionary(build => build.Project, snapshots.Take, StringComparer.Ordinal);
-            spec = spec with { App = app with { Builds = [.. app.Builds.Select(build => taken[build.Project])] } };
+            var taken = app.Builds.DistinctBy(build => build.Origin).ToDictionary(build => build.Origin, snapshots.Take);
+            spec = spec with { App = app with { Builds = [.. app.Builds.Select(build => taken[build.Origin])] } };
         }
 
         var saved = File.Exists(home.SpecFile) ? home.Spec.App : null;

@@ -16,33 +16,34 @@ internal static class AppCompiler
     private static readonly Version OldestAkka = new(1, 5, 71);
 
     /// <summary>The full path of the project file that the user named, directly or by its folder.</summary>
+    /// <param name="given">The path.</param>
+    /// <param name="taker">The option or field that it was given to.</param>
     /// <exception cref="ClusterException">There is no such project, or there are several.</exception>
-    public static string FindProject(string given)
+    public static string FindProject(string given, string taker = "--app")
     {
         var path = Path.GetFullPath(given);
         if (File.Exists(path) && IsProject(path))
             return path;
         if (!Directory.Exists(path))
-            throw new ClusterException($"--app takes a project file or its folder, and '{given}' is neither.");
+            throw new ClusterException($"{taker} takes a project file or its folder, and '{given}' is neither.");
 
         var projects = Directory.GetFiles(path).Where(IsProject).Order(StringComparer.Ordinal).ToList();
         return projects switch
         {
             [var only] => only,
-            [] => throw new ClusterException($"{path} has no project file. Pass the folder of the application's .csproj to --app."),
+            [] => throw new ClusterException($"{path} has no project file. Pass the folder of the application's .csproj to {taker}."),
             _ => throw new ClusterException(
                 $"{path} has several projects: {string.Join(", ", projects.Select(Path.GetFileName))}. Pass one."),
         };
     }
 
-    /// <summary>Returns a build whose files are still in the project's own folders.</summary>
-    /// <exception cref="ClusterException">The build failed, or the project is not an Akka.Cluster application.</exception>
+    /// <summary>Returns a build whose files are still in the project's own folders, without the settings in <c>actordist.json</c>.</summary>
+    /// <exception cref="ClusterException">The build failed, or the project is not a program.</exception>
     public static async Task<AppBuild> BuildAsync(string project, string? launchProfile, CancellationToken cancellation)
     {
         if (!File.Exists(project))
             throw new ClusterException($"{project} no longer exists. To run another, use: cluster.sh up --fresh --app PROJECT");
 
-        var file = AppFile.Beside(project);
         var profile = LaunchProfile.Of(project, launchProfile);
         var clock = Stopwatch.StartNew();
         await Console.Error.WriteLineAsync($"building {Path.GetFileName(project)} ...");
@@ -55,15 +56,33 @@ internal static class AppCompiler
 
         var folder = Path.GetDirectoryName(project)!;
         var assembly = Path.GetFullPath(result["TargetPath"], folder);
-        RequireClusterProgram(project, assembly);
+        if (!File.Exists(Path.ChangeExtension(assembly, "runtimeconfig.json")))
+            throw new ClusterException($"{Path.GetFileName(project)} is not a .NET program. Pass the project that starts the actor system.");
+
         await Console.Error.WriteLineAsync($"built {Path.GetFileName(project)} in {clock.Elapsed.TotalSeconds:0.0} s");
-        return new AppBuild(project, assembly, file.Args, file.Variables)
+        return new AppBuild(project, assembly, Arguments: [], Variables: [])
         {
             Content = Path.GetFullPath(Path.Combine(folder, result["RunWorkingDirectory"].Replace('\\', '/'))),
             Profile = profile,
             RunArguments = [.. CommandLineParser.SplitCommandLine(result["StartArguments"])],
+            UserSecretsId = result["UserSecretsId"],
             Inputs = result.Inputs,
         };
+    }
+
+    /// <exception cref="ClusterException">A cluster member lacks Akka.Cluster, or the build's Akka.NET is too old.</exception>
+    public static void RequireAkka(AppBuild build)
+    {
+        var name = Path.GetFileName(build.Project);
+        if (build.IsMember && !File.Exists(Path.Combine(build.Folder, "Akka.Cluster.dll")))
+        {
+            throw new ClusterException($"{name} does not use Akka.Cluster. Add the package Akka.Cluster.Hosting, and call WithClustering. "
+                + $"If it is meant to stay outside the cluster, put it in a group with \"member\": false in {AppFile.Name}.");
+        }
+
+        var akka = Path.Combine(build.Folder, "Akka.dll");
+        if (File.Exists(akka) && AssemblyName.GetAssemblyName(akka).Version is { } version && version < OldestAkka)
+            throw new ClusterException($"{name} uses Akka.NET {version.ToString(3)}. The lab requires {OldestAkka} or later.");
     }
 
     private static bool IsProject(string file) => Path.GetExtension(file) is ".csproj" or ".fsproj" or ".vbproj";
@@ -78,8 +97,8 @@ internal static class AppCompiler
             string[] arguments =
             [
                 "build", project, "-t:Build", "-v:quiet", "-nologo", "-tl:off", "-nodeReuse:false", "-p:SelfContained=false", .. options,
-                "-getProperty:TargetPath,TargetFrameworks,RunWorkingDirectory,StartArguments", $"-getResultOutputFile:{resultFile}",
-                .. survey.Options,
+                "-getProperty:TargetPath,TargetFrameworks,RunWorkingDirectory,StartArguments,UserSecretsId",
+                $"-getResultOutputFile:{resultFile}", .. survey.Options,
             ];
 
             // The launcher's JIT settings suit nodes. They would slow the compiler server down.
@@ -107,19 +126,6 @@ internal static class AppCompiler
         var shown = errors.Count > 0 ? errors.Take(ShownErrors) : lines.TakeLast(ShownErrors);
         var heading = $"{Path.GetFileName(project)} does not build, so no node was changed:";
         return string.Join($"{Environment.NewLine}  ", shown.Prepend(heading));
-    }
-
-    private static void RequireClusterProgram(string project, string assembly)
-    {
-        var name = Path.GetFileName(project);
-        if (!File.Exists(Path.ChangeExtension(assembly, "runtimeconfig.json")))
-            throw new ClusterException($"{name} is not a .NET program. Pass the project that starts the actor system to --app.");
-
-        var akka = Path.Combine(Path.GetDirectoryName(assembly)!, "Akka.Cluster.dll");
-        if (!File.Exists(akka))
-            throw new ClusterException($"{name} does not use Akka.Cluster. Add the package Akka.Cluster.Hosting, and call WithClustering.");
-        if (AssemblyName.GetAssemblyName(akka).Version is { } version && version < OldestAkka)
-            throw new ClusterException($"{name} uses Akka.NET {version.ToString(3)}. The lab requires {OldestAkka} or later.");
     }
 
     private sealed record BuildResult(JsonNode Properties, BuildInputs Inputs)

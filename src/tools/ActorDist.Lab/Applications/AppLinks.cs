@@ -8,7 +8,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Applications;
 
-/// <summary>Changes the links between an application's nodes.</summary>
+/// <summary>Changes the links between an application's nodes, and those to its dependencies.</summary>
 internal static class AppLinks
 {
     /// <summary>Gives the rules to every running node, and returns them in words.</summary>
@@ -17,7 +17,7 @@ internal static class AppLinks
     {
         try
         {
-            var faults = ShapeOf(change).On([.. home.Nodes.Select(node => node.Name)]);
+            var faults = FaultsOf(change, home.Spec);
             await new FaultSwitchLinks(() => home.Nodes).ApplyAsync([.. faults.Select(LineLink.Of)], cancellation);
             var command = LinkCommand.Describe(faults);
             return $"{command.Verb}: {command.Text}";
@@ -26,6 +26,20 @@ internal static class AppLinks
         {
             throw new ClusterException($"Nothing was changed: {e.Message}.", e);
         }
+    }
+
+    /// <summary>A change affects a dependency only if it names it.</summary>
+    /// <exception cref="FaultRefusedException">The change is invalid.</exception>
+    internal static IReadOnlyList<Cluster.Faults.Links.LinkFault> FaultsOf(LinkChange change, ClusterSpec spec)
+    {
+        var nodes = spec.Nodes.Select(node => node.Name).ToList();
+        string?[] named = [change.From, change.To, .. change.A ?? [], .. change.B ?? []];
+        var ends = nodes.Concat(named.Select(name => name?.Trim())).ToHashSet(StringComparer.Ordinal);
+        var faults = ShapeOf(change).On([.. nodes, .. spec.App!.Dependencies.Select(dependency => dependency.Name)])
+            .Where(fault => ends.Contains(fault.Link.From) && ends.Contains(fault.Link.To))
+            .Where(fault => nodes.Intersect([fault.Link.From, fault.Link.To], StringComparer.Ordinal).Any())
+            .ToList();
+        return faults.Count > 0 ? faults : throw new FaultRefusedException("that is no link of a node. Name a node and its other end");
     }
 
     private static FaultShape ShapeOf(LinkChange change) => change.Shape switch

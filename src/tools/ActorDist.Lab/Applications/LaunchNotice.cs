@@ -16,6 +16,13 @@ internal static class LaunchNotice
         if (spec.App is not { } app)
             yield break;
 
+        foreach (var nodes in spec.Nodes.GroupBy(node => app.BuildOf(node.Number).Origin).Where(same => same.Key.Group is not null))
+        {
+            var build = app.BuildOf(nodes.First().Number);
+            var place = build.IsMember ? "" : ", outside the cluster";
+            yield return $"The group {nodes.Key.Group} runs {build.Name} on {Names.Of(nodes.Select(node => node.Name))}{place}.";
+        }
+
         foreach (var node in spec.Nodes.DistinctBy(node => app.BuildOf(node.Number).Project, StringComparer.Ordinal))
         {
             var build = app.BuildOf(node.Number);
@@ -25,7 +32,11 @@ internal static class LaunchNotice
             yield return $"{build.Name} runs as {environment.Name}, {profile}. Unlike with dotnet run:";
             if (!environment.IsNamed)
                 yield return "  Nothing names an environment. To run as Production, pass: --env DOTNET_ENVIRONMENT=Production";
-            yield return "  The lab chooses the ports and the seeds, and can inject faults into Akka's transport.";
+            yield return app.OwnJoin || !build.IsMember
+                ? "  The lab chooses the ports, and can inject faults into Akka's transport."
+                : "  The lab chooses the ports and the seeds, and can inject faults into Akka's transport.";
+            if (app.OwnJoin && build.IsMember)
+                yield return "  It joins in its own way. If it lists seeds, they stand for the first members, in order.";
             var data = new AppFolders(Path.Combine(home.Folder, node.Name)).Data;
             yield return $"  Each node works in its own copy of the project's folder, such as {data}.";
             var framework = FrameworkOf(build);

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using ActorDist.Harness.Applications;
 using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
@@ -28,7 +29,7 @@ internal static class OldCode
             return [.. alive.Where(node => node.LaunchedAtUtc < changedAt).Select(node => node.Name)];
         }
 
-        var edited = app.Builds.DistinctBy(build => build.Project, StringComparer.Ordinal).Where(HasEdits).ToList();
+        var edited = app.Builds.DistinctBy(build => build.Origin).Where(HasEdits).ToList();
         return [.. alive.Where(IsOld).Select(node => node.Name)];
 
         bool IsOld(NodeProcess node) =>
@@ -40,9 +41,8 @@ internal static class OldCode
     {
         try
         {
-            var file = AppFile.Beside(build.Project);
-            return !file.Args.SequenceEqual(build.Arguments, StringComparer.Ordinal)
-                || !file.Variables.SequenceEqual(build.Variables, StringComparer.Ordinal)
+            var current = NodeGroups.WithCurrentSettings(build);
+            return !string.Equals(JsonSerializer.Serialize(current), JsonSerializer.Serialize(build), StringComparison.Ordinal)
                 || BuildSnapshots.InputsOf(build)?.HaveChanged() is not false;
         }
         catch (Exception e) when (e is ClusterException or IOException)

@@ -13,7 +13,8 @@ internal sealed class AppOptions
 
     private readonly Option<string[]> _projects = Repeatable(
         "--app",
-        "Build and run your own Akka.NET application: a project file or its folder. If repeated, the nodes take turns.",
+        "Build and run your own Akka.NET application: a project file or its folder, or a folder whose actordist.json has groups. "
+            + "If repeated, the nodes take turns.",
         "PROJECT");
 
     private readonly Option<string[]> _arguments = Repeatable(
@@ -21,6 +22,7 @@ internal sealed class AppOptions
         "An argument of the application. May be repeated. Here, in --env and in --set, each node gets its own {name} (n2), "
             + "{number} (2), {port} (Akka), {http}, {seeds} (host:port,...) and {data} (its working directory). "
             + "{port:NAME} is a further free port, {ports} lists all Akka ports, and {shared} is a folder for all nodes. "
+            + "{n1.port}, {n1.http} and {n1.port:NAME} are ports of n1, and {endpoints:NAME} lists host:port of all members. "
             + "{{word}} gives the text {word}.",
         "WORD");
 
@@ -37,24 +39,35 @@ internal sealed class AppOptions
         HelpName = "NAME",
     };
 
-    public IReadOnlyList<Option> All => [_projects, _launchProfile, _arguments, _variables, _roles];
+    private readonly Option<string[]> _dependencies = Repeatable(
+        "--dependency",
+        "A server that the application uses, as in db=127.0.0.1:5432. Each node reaches it through a link that faults can cut or slow, "
+            + "at {host:db} and {port:db}. A connection string with that address is redirected. May be repeated.",
+        "NAME=HOST:PORT");
+
+    private readonly Option<bool> _ownJoin = new("--own-join")
+    {
+        Description = "Let the application join by its own seeds or by Cluster Bootstrap, so that its split brains can happen.",
+    };
+
+    public IReadOnlyList<Option> All => [_projects, _launchProfile, _arguments, _variables, _roles, _dependencies, _ownJoin];
 
     public bool IsTyped(ParseResult parsed) => parsed.GetRequiredValue(_projects).Length > 0;
 
-    /// <summary>The application, with builds that name only their projects. Null without <c>--app</c>.</summary>
+    /// <summary>The application, with builds that name only their projects and groups. Null without <c>--app</c>.</summary>
     /// <exception cref="ClusterException">An option is invalid.</exception>
     public AppSpec? Read(ParseResult parsed, ClusterHome home)
     {
-        string[] projects = [.. parsed.GetRequiredValue(_projects).Select(AppCompiler.FindProject)];
-        if (projects.Length == 0)
+        var builds = NodeGroups.Find(parsed.GetRequiredValue(_projects));
+        if (builds.Count == 0)
         {
             return All.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } stray
                 ? throw new ClusterException($"{stray.Name} requires --app.")
                 : null;
         }
 
-        foreach (var project in projects)
-            RequireHomeOutside(project, home);
+        foreach (var build in builds)
+            RequireHomeOutside(build.Project, home);
         var variables = parsed.GetRequiredValue(_variables);
         if (Array.Find(variables, variable => variable.IndexOf('=', StringComparison.Ordinal) < 1) is { } wrong)
             throw new ClusterException($"--env takes NAME=VALUE; got '{wrong}'.");
@@ -66,21 +79,26 @@ internal sealed class AppOptions
             _ = NodeSpec.NumberOf(node);
         }
 
-        var builds = Array.ConvertAll(projects, project => new AppBuild(project, Assembly: "", [], []));
+        var files = AppFile.AllOf(builds);
         return new AppSpec(builds, parsed.GetRequiredValue(_arguments), variables, roles)
         {
             LaunchProfile = parsed.GetValue(_launchProfile),
+            Dependencies = AppDependencies.Read(files, parsed.GetRequiredValue(_dependencies)),
+            OwnJoin = parsed.GetValue(_ownJoin) || files.Any(file => file.OwnJoin),
         };
     }
 
     /// <summary>The cluster that runs an application. It has no cloud, and only the user's own settings.</summary>
-    /// <exception cref="ClusterException">A setting is not path=value.</exception>
+    /// <exception cref="ClusterException">A setting is not path=value, or the count is not that of the groups.</exception>
     public static ClusterSpec SpecOf(AppSpec app, int? count, bool freePorts, string[] settings)
     {
         if (Array.Find(settings, setting => setting.IndexOf('=', StringComparison.Ordinal) < 1) is { } wrong)
             throw new ClusterException($"--set takes path=value; got '{wrong}'.");
 
-        var spec = ClusterSpec.Of(count ?? DefaultNodes, "demo", freePorts, settings);
+        if (count is not null && app.GroupedNodes is { } total && count != total)
+            throw new ClusterException($"The groups in {AppFile.Name} have {total} nodes, not {count}. Omit the number, or change a count.");
+
+        var spec = ClusterSpec.Of(count ?? app.GroupedNodes ?? DefaultNodes, "demo", freePorts, settings);
         return spec with
         {
             App = app,
@@ -96,6 +114,8 @@ internal sealed class AppOptions
         (_arguments, parsed.GetRequiredValue(_arguments).SequenceEqual(kept?.Arguments ?? [], StringComparer.Ordinal)),
         (_variables, !parsed.GetRequiredValue(_variables).Except(kept?.Variables ?? [], StringComparer.Ordinal).Any()),
         (_roles, !parsed.GetRequiredValue(_roles).Except(kept?.Roles ?? [], StringComparer.Ordinal).Any()),
+        (_dependencies, !AppDependencies.Read([], parsed.GetRequiredValue(_dependencies)).Except(kept?.Dependencies ?? []).Any()),
+        (_ownJoin, kept?.OwnJoin is true),
     ];
 
     private static Option<string[]> Repeatable(string name, string description, string helpName) =>

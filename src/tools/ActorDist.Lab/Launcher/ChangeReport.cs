@@ -21,7 +21,8 @@ internal sealed class ChangeReport(ClusterHome home, string action, IReadOnlyLis
         if (isShown)
         {
             _watch = await TimelineWatch.StartAsync(home, Interval, cancellation, [.. _nodes.Select(node => node.Name)]);
-            _shards = _nodes.Length == 0 ? null : new ShardWait(home, action, _nodes, _watch);
+            var members = Array.FindAll(_nodes, node => node.IsMember);
+            _shards = members.Length == 0 ? null : new ShardWait(home, action, members, _watch);
         }
 
         _beganAt = FaultLog.Append(home, action, [.. targets.Select(target => target.Name)]).At;

@@ -76,6 +76,22 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
             isOneStart && Commands.All(IsStart) ? [$"cluster.sh start {names}"] : Commands);
     }
 
+    /// <summary>The clusters that an application's nodes have formed, each as the names of its members. Several are a split brain.</summary>
+    public IReadOnlyList<string[]> SeparateClusters()
+    {
+        List<string[]> clusters = [];
+        var ofMembers = Views.Where(view => Registers(view) is null && view.Nodes.Any(node => node.State is "up" && IsSelf(view, node)));
+        foreach (var members in ofMembers.Select(view => view.Nodes.Select(node => node.Name).ToArray()).OrderByDescending(all => all.Length))
+        {
+            if (!clusters.Exists(known => known.Intersect(members, StringComparer.Ordinal).Any()))
+                clusters.Add(members);
+        }
+
+        return clusters;
+
+        static bool IsSelf(HealthView view, HealthView.Seen node) => string.Equals(node.Name, view.Node, StringComparison.Ordinal);
+    }
+
     public override string ToString() => Installation.Current.Hint(string.Join(Environment.NewLine, Lines()));
 
     /// <summary>Null for an application.</summary>
@@ -96,6 +112,13 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
             view => string.Join($"{Environment.NewLine}  ", [view.Message, .. view.Causes.Select(TerminalText.Escape), .. view.Notes]),
             StringComparer.Ordinal))
             yield return $"Seen from {Names.Of(side.Select(view => view.Node))}: {side.Key}";
+        if (SeparateClusters() is { Count: > 1 } clusters)
+        {
+            var sides = string.Join(" and ", clusters.Select(members => $"[{Names.Of(members)}]"));
+            yield return $"Split brain: {sides} are separate clusters. "
+                + "Akka does not merge them. To form one again, run: cluster.sh down; cluster.sh up";
+        }
+
         foreach (var line in Processes)
             yield return line;
         if (Commands.Count > 0)
@@ -109,7 +132,7 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
         return Views.Count == home.Running.Count && members.TrueForAll(view =>
             !stopped.Overlaps(view.Reaches())
             && Registers(view) is not "unknown"
-            && (HasCutLinks || Agrees(view, members[0])));
+            && (HasCutLinks || SeparateClusters().Count > 1 || Agrees(view, members[0])));
 
         // An application's summary counts the members that are Up, so their states must agree too.
         static bool Agrees(HealthView view, HealthView other) => Registers(view) is null

@@ -84,7 +84,7 @@ internal static class ClusterStatus
             node.Spec.Address,
             $"{node.Spec.Host}:{node.Spec.AppPort ?? node.Spec.HttpPort}",
             node.Spec.AppPort is null ? $"{node.Spec.Host}:{node.Spec.Http2Port}" : null,
-            $"{node.Spec.Host}:{node.Spec.PbmPort}",
+            node.IsMember ? $"{node.Spec.Host}:{node.Spec.PbmPort}" : null,
             state == NodeState.Ended ? null : node.Identity?.ResidentMebibytes);
     }
 }
@@ -98,7 +98,7 @@ internal static class ClusterStatus
 /// <param name="Address">Akka remoting.</param>
 /// <param name="Http">Its HTTP routes.</param>
 /// <param name="Http2">The same routes over HTTP/2 without TLS. Null for an application.</param>
-/// <param name="Pbm">Its command host.</param>
+/// <param name="Pbm">Its command host. Null for a part of an application that is no member.</param>
 /// <param name="ResidentMebibytes">Resident memory in MiB, if alive.</param>
 internal sealed record NodeStatus(
     string Name,
@@ -109,7 +109,7 @@ internal sealed record NodeStatus(
     string Address,
     string Http,
     string? Http2,
-    string Pbm,
+    string? Pbm,
     double? ResidentMebibytes)
 {
     /// <summary>The number of request shards that it runs. Null if its shard region did not answer.</summary>

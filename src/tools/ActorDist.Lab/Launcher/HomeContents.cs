@@ -9,7 +9,6 @@ internal static class HomeContents
 {
     private const string ShutdownFile = "shutdown.json";
     private const string Dashboard = "dashboard";
-    private const string Backups = "backups";
 
     private static readonly string[] ClusterFiles = ["faults.json", "traffic.json", "traffic.stop", "traffic.lock", "cluster.json"];
 
@@ -32,7 +31,7 @@ internal static class HomeContents
         {
             var data = new DirectoryInfo(Path.Combine(folder, "data"));
             var names = data.Exists ? data.GetFileSystemInfos().Select(entry => entry.Name).ToList() : [];
-            names.Remove(Backups);
+            names.Remove(AppFolders.Backups);
             if (names.Count > 0 && !names.Exists(name => name is "identity" or "cloud.db"))
                 throw new ClusterException($"{data.FullName} holds files that are not a cluster's. Move them, or pass another --home.");
         }
@@ -50,7 +49,8 @@ internal static class HomeContents
     }
 
     /// <summary>
-    /// Deletes the data, logs and options, including those of nodes that a smaller <c>up</c> left out. Backups stay. Nothing may run.
+    /// Deletes the data, logs and options, including those of nodes that a smaller <c>up</c> left out. The backups of ActorDist
+    /// nodes stay. Nothing may run.
     /// </summary>
     /// <exception cref="ClusterException">A file cannot be deleted, or is in use, or may not be the launcher's.</exception>
     public static void Delete(ClusterHome home)
@@ -110,15 +110,16 @@ internal static class HomeContents
     private static void DeleteProcessFolder(string folder)
     {
         var data = new DirectoryInfo(Path.Combine(folder, "data"));
+        var app = new AppFolders(folder);
         if (data.Exists && KeepsData(folder))
-            DeleteData(data);
-        new AppFolders(folder).DeleteProgram();
+            DeleteData(data, keepsBackups: !app.IsInstalled);
+        app.DeleteProgram();
         DeleteFiles(folder, ProcessFiles);
         if (!Directory.EnumerateFileSystemEntries(folder).Any())
             Directory.Delete(folder);
     }
 
-    private static void DeleteData(DirectoryInfo data)
+    private static void DeleteData(DirectoryInfo data, bool keepsBackups)
     {
         // The launcher did not make the target of a link.
         if (data.LinkTarget is not null)
@@ -127,7 +128,7 @@ internal static class HomeContents
             return;
         }
 
-        foreach (var subfolder in data.GetDirectories().Where(subfolder => subfolder.Name is not Backups))
+        foreach (var subfolder in data.GetDirectories().Where(subfolder => !keepsBackups || subfolder.Name is not AppFolders.Backups))
             subfolder.Delete(recursive: true);
         foreach (var file in data.GetFiles())
             file.Delete();

@@ -36,7 +36,7 @@ internal sealed class NewProblemGuard
         // The problems of a build that an earlier restart stopped at must not become normal. So only the oldest build tells what is.
         var oldest = home.Running.Select(node => node.Build).OfType<AppBuild>()
             .OrderBy(build => Directory.GetCreationTimeUtc(build.Folder))
-            .DistinctBy(build => build.Project, StringComparer.Ordinal)
+            .DistinctBy(build => build.Origin)
             .ToList();
         return new NewProblemGuard(home, oldest, await ReadAsync(home.Running.Where(node => Runs(node, oldest)), cancellation));
     }

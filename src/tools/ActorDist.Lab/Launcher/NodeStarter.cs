@@ -81,6 +81,7 @@ internal sealed class NodeStarter(ClusterHome home, IEnumerable<string> names)
             if (waiting.Count == 0)
                 return _interrupted.Count == 0;
 
+            await ClusterControl.RequireNotStuckAsync(waiting.Select(home.Node), cancellation);
             progress.Report(await ClusterControl.DescribeWaitAsync([.. waiting.Select(home.Node)], waited.Elapsed, cancellation));
             if (NeedsTheUser(health))
                 return false;
@@ -132,7 +133,7 @@ internal sealed class NodeStarter(ClusterHome home, IEnumerable<string> names)
         return _wanted.Count > before;
     }
 
-    /// <summary>Whether the nodes run, but cannot become ready until the user starts others or heals the links.</summary>
+    /// <summary>Whether the nodes run, but cannot become ready until the user starts others, heals the links or ends a split.</summary>
     private bool NeedsTheUser(ClusterHealth health)
     {
         var expected = home.Running.Select(node => node.Name).Concat(_wanted).ToHashSet(StringComparer.Ordinal);
@@ -145,7 +146,7 @@ internal sealed class NodeStarter(ClusterHome home, IEnumerable<string> names)
 
         if (!_wanted.IsSubsetOf(health.Views.Select(view => view.Node)))
             return false;
-        return health.Views.All(LacksMajority) || _blocked.Elapsed > BlockedTimeout;
+        return health.Views.All(LacksMajority) || health.SeparateClusters().Count > 1 || _blocked.Elapsed > BlockedTimeout;
 
         bool LacksMajority(HealthView view)
         {

@@ -1,6 +1,8 @@
 using System.CommandLine;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using ActorDist.Harness.Applications;
+using ActorDist.Harness.Clients;
 using ActorDist.Harness.Commands;
 using ActorDist.Harness.Processes;
 using ActorDist.Lab.Applications;
@@ -73,15 +75,20 @@ internal static class StatusCommand
                 node.Pid?.ToString() ?? "-",
                 node.Process.ToString().ToLowerInvariant(),
                 seen?.State is null or "member" ? node.Member ?? "-" : seen.State,
-                seen is not null
-                    ? $"{seen.Reaches().Length} of {seen.Nodes.Count}"
-                    : node.Process == NodeState.Running ? "?" : "-",
+                ReachOf(node, seen),
                 node.Http,
-                node.Pbm,
+                node.Pbm ?? "-",
                 node.ResidentMebibytes?.ToString("0") ?? "-",
                 node.Shards?.ToString() ?? (node.Member is null ? "-" : "?"));
         }
 
         return table;
+    }
+
+    private static string ReachOf(NodeStatus node, HealthView? seen)
+    {
+        if (seen is null)
+            return node.Process == NodeState.Running ? "?" : "-";
+        return seen.State is AgentSettings.NonMemberState ? "-" : $"{seen.Reaches().Length} of {seen.Nodes.Count}";
     }
 }

@@ -25,7 +25,8 @@ internal sealed class UpCommand
 
     private readonly Option<bool> _fresh = new("--fresh")
     {
-        Description = "Stop this folder's cluster and delete its data and logs, but no backups. Alone, it keeps the nodes and options.",
+        Description = "Stop this folder's cluster and delete its data and logs, but no backups of ActorDist nodes. "
+            + "Alone, it keeps the nodes and options.",
     };
 
     private readonly UpOptions _options = new();
@@ -70,7 +71,7 @@ internal sealed class UpCommand
                 RequireSameProgram(home, saved.App, app);
             if (app is not null && home.Alive.Count == 0)
             {
-                var spec = _options.AppSpecOf(parsed, count ?? saved?.Nodes.Count, app);
+                var spec = _options.AppSpecOf(parsed, count ?? app.GroupedNodes ?? saved?.Nodes.Count, app);
                 return await StartAsync(home, await BuildAsync(home, spec, cancellation), saved, cancellation);
             }
 
@@ -94,6 +95,9 @@ internal sealed class UpCommand
         var addsNodes = isRunning && wanted is null;
         if (isSame || addsNodes)
             return;
+
+        if (kept?.GroupedNodes is not null && string.Equals(kept.Name, wanted?.Name, StringComparison.Ordinal))
+            throw new ClusterException("The groups have changed, so a node could get another's data. To delete the data, add --fresh.");
 
         throw new ClusterException(
             $"{home.Folder} holds a cluster of {kept?.Name ?? "ActorDist nodes"}. To replace it and delete its data, "
@@ -164,7 +168,7 @@ internal sealed class UpCommand
         await control.KillAllAsync();
 
         spec = AppBuilds.Install(home, SideProcesses.WithFreeBalancerPort(spec));
-        PrintNotice(home, spec);
+        await PrintNoticeAsync(home, spec, cancellation);
         var clock = Stopwatch.StartNew();
         try
         {
@@ -188,7 +192,7 @@ internal sealed class UpCommand
     private static async Task IntroduceAsync(ClusterHome home, CancellationToken cancellation)
     {
         foreach (var node in home.Nodes)
-            Console.WriteLine($"  {node.Name}  {HttpOf(node.Spec)}  pbm {node.Spec.Host}:{node.Spec.PbmPort}{NamedPortsOf(node.Spec)}");
+            Console.WriteLine($"  {node.Name}  {HttpOf(node.Spec)}  {PbmOf(node)}{NamedPortsOf(node.Spec)}");
         if (home.Spec.App is null)
             Console.WriteLine($"  cloud  {CloudChoice.Describe(home.Spec)}");
         if (home.Cloud?.Spec.Servers is { } real)
@@ -213,6 +217,8 @@ internal sealed class UpCommand
         if (home.Spec.App is not null)
             Console.WriteLine(Installation.Current.Hint("Send requests: cluster.sh traffic   After an edit: cluster.sh restart"));
     }
+
+    private static string PbmOf(NodeProcess node) => node.IsMember ? $"pbm {node.Spec.Host}:{node.Spec.PbmPort}" : "no member";
 
     /// <summary>Only those on which the application listens.</summary>
     private static string NamedPortsOf(NodeSpec node) =>
@@ -270,13 +276,15 @@ internal sealed class UpCommand
                 node.ForgetBuild();
         }
 
-        PrintNotice(home, home.Spec);
+        await PrintNoticeAsync(home, home.Spec, cancellation);
     }
 
-    private static void PrintNotice(ClusterHome home, ClusterSpec spec)
+    private static async Task PrintNoticeAsync(ClusterHome home, ClusterSpec spec, CancellationToken cancellation)
     {
         foreach (var line in LaunchNotice.Of(home, spec))
             Console.WriteLine(line);
+        foreach (var line in await AppDependencies.DescribeAsync(home, spec, cancellation))
+            Console.WriteLine(Installation.Current.Hint(line));
     }
 
     private static void Warn(string text) => Console.Error.WriteLine(Installation.Current.Hint($"Warning: {text}"));

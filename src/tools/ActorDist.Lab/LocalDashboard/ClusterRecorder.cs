@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using ActorDist.Client;
+using ActorDist.Harness.Applications;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
 using ActorDist.Lab.Timelines;
@@ -171,6 +172,7 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
         string StateOf(string name, NodeState process, Answer? answer) => process switch
         {
             NodeState.Running when answer?.Lifecycle is "awaiting-majority" or "awaiting-links" => answer.Lifecycle,
+            NodeState.Running when answer?.Lifecycle is AgentSettings.NonMemberState => "up",
             NodeState.Running => ClusterFrame.StateOf(name, views),
             NodeState.Paused => "paused",
             _ => FaultLog.Read(Scene.Home).LastOrDefault(fault => fault.Nodes.Contains(name, StringComparer.Ordinal))?.Action

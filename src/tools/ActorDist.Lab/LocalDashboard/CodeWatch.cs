@@ -41,6 +41,8 @@ internal sealed class CodeWatch
         app.Name,
         Routes = DefaultRoutes(app),
         Addresses = home.Nodes.ToDictionary(node => node.Name, node => node.Spec.AppHttp, StringComparer.Ordinal),
+        Dependencies = app.Dependencies.Select(dependency => dependency.Name),
+        NonMembers = home.Nodes.Where(node => !app.IsMember(node.Spec.Number)).Select(node => node.Name),
     };
 
     private static IReadOnlyList<string> DefaultRoutes(AppSpec app)

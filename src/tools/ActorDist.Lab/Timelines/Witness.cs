@@ -25,7 +25,8 @@ internal static class Witness
         if (home.Spec.App is null)
             return await OrNullAsync(node.Client.ShardsAsync(cancellation));
 
-        var reports = await Task.WhenAll(home.Running.Select(each => AppReport.ReadAsync(each.Spec.Http, cancellation)));
+        var members = home.Running.Where(each => each.IsMember);
+        var reports = await Task.WhenAll(members.Select(each => AppReport.ReadAsync(each.Spec.Http, cancellation)));
         return new ShardsView(reports.All(report => report is not null), [.. reports.OfType<AppReport>().Select(each => each.AllShards())]);
     }
 

@@ -17,9 +17,9 @@ internal sealed class Scene : IDisposable
     /// <summary>A node that is known to be up, or null.</summary>
     public string? Preferred { get; set; }
 
-    /// <summary>The running nodes, with the preferred one first.</summary>
+    /// <summary>The running nodes: the preferred one first, and those that are no cluster members last.</summary>
     public IReadOnlyList<NodeProcess> Running =>
-        [.. Home.Running.OrderBy(node => !string.Equals(node.Name, Preferred, StringComparison.Ordinal))];
+        [.. Home.Running.OrderBy(node => !node.IsMember).ThenBy(node => !string.Equals(node.Name, Preferred, StringComparison.Ordinal))];
 
     /// <summary>Lets the dashboard detect a switch to another cluster.</summary>
     public int Number { get; }
