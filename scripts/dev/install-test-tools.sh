@@ -21,7 +21,8 @@ unpack_postgresql() {
   local root=$PWD/artifacts/postgresql program
   unpack "$root" postgresql && mkdir "$root/bin" || return
   for program in "$root"/usr/lib/postgresql/*/bin/{initdb,postgres}; do
-    printf '#!/usr/bin/env bash\nLD_LIBRARY_PATH=%q exec %q "$@"\n' "$root/usr/lib/$(uname -m)-linux-gnu" "$program" >"$root/bin/${program##*/}"
+    printf '#!/usr/bin/env bash\nLD_LIBRARY_PATH=%q exec %q "$@"\n' "$root/usr/lib/$(uname -m)-linux-gnu" "$program" \
+      >"$root/bin/${program##*/}"
   done
   chmod +x "$root"/bin/*
 }

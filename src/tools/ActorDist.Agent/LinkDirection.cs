@@ -29,7 +29,7 @@ internal sealed class LinkDirection(NodeFaults faults, Func<LinkRule> currentRul
         }
     }
 
-    /// <summary>Waits until the bytes may pass. A cut counts them as dropped, but they pass after the heal, as TCP would resend them.</summary>
+    /// <summary>Waits until the bytes may pass. A cut counts them as dropped. They pass after the heal, as TCP would resend them.</summary>
     public async Task PassAsync(int bytes, TimeSpan due, CancellationToken cancellation)
     {
         var wasDropped = false;

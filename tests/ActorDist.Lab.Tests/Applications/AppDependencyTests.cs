@@ -34,7 +34,9 @@ public sealed class AppDependencyTests : IDisposable
     [Fact]
     public void Each_node_gets_its_own_link_in_placeholders_and_in_the_settings_that_are_in_effect()
     {
-        File.WriteAllText(_folder["appsettings.json"], """{ "A": { "Db": "localhost:5432" }, "B": "localhost:5432", "C": "localhost:5432" }""");
+        File.WriteAllText(_folder["appsettings.json"], """
+            { "A": { "Db": "localhost:5432" }, "B": "localhost:5432", "C": "localhost:5432" }
+            """);
         File.WriteAllText(_folder["appsettings.Development.json"], """{ "B": "elsewhere" }""");
         var cluster = ClusterOf(["c=mine", "D={host:db}/{port:db}/{n1.port:db}"]);
         var launch = new AppLaunch(_folder.Path, cluster, cluster.Nodes[1], cluster.App!.Builds[0], cluster.Seeds());

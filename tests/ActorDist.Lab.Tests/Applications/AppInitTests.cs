@@ -61,7 +61,8 @@ public sealed class AppInitTests : IDisposable
     {
         File.WriteAllText(_folder["api.json"], """
             { "openapi": "3.1.1", "paths": {
-                "/orders/{id}": { "parameters": [{ "name": "id", "in": "path", "schema": { "type": "string", "format": "uuid" } }], "get": {} },
+                "/orders/{id}": {
+                  "parameters": [{ "name": "id", "in": "path", "schema": { "type": "string", "format": "uuid" } }], "get": {} },
                 "/orders/{id}/lines": { "post": {
                   "parameters": [{ "name": "id", "in": "path", "schema": { "type": "string", "format": "uuid" } }],
                   "requestBody": { "content": { "application/json": { "schema": { "$ref": "#/components/schemas/Line" } } } } } } },

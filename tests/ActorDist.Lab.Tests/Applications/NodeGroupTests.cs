@@ -12,7 +12,7 @@ public sealed class NodeGroupTests : IDisposable
     private const string Groups = """
         { "args": ["all"], "groups": {
           "web": { "project": "Web", "member": false, "args": ["{seeds}"] },
-          "back": { "project": "Back\\Back.csproj", "count": 2, "roles": ["worker"], "env": { "Ports": "{ports}" } } } }
+          "back": { "project": "Back\\Back.csproj", "count": 2, "traffic": false, "roles": ["worker"], "env": { "Ports": "{ports}" } } } }
         """;
 
     private readonly TemporaryDirectory _folder = new();
@@ -34,9 +34,11 @@ public sealed class NodeGroupTests : IDisposable
         home.Save(AppPorts.Assign(AppOptions.SpecOf(Read(), count: null, freePorts: false, [])));
         var cluster = new ClusterHome(home.Folder).Spec;
         var app = cluster.App!;
-        var launches = cluster.Nodes.Select(node => new AppLaunch(home.Folder, cluster, node, app.BuildOf(node.Number), cluster.Nodes)).ToList();
+        var launches = cluster.Nodes.Select(node => new AppLaunch(home.Folder, cluster, node, app.BuildOf(node.Number), cluster.Nodes))
+            .ToList();
 
         Assert.Equal([false, true, true], cluster.Nodes.Select(node => app.IsMember(node.Number)));
+        Assert.Equal([true, false, false], cluster.Nodes.Select(node => app.GetsTraffic(node.Number)));
         Assert.Equal(["all", "127.0.0.1:4054,127.0.0.1:4055"], launches[0].Arguments);
         Assert.Equal(["own", "all"], launches[2].Arguments);
         Assert.Equal(["Ports=4054,4055"], launches[2].Variables);

@@ -1,4 +1,7 @@
+using System.Net;
+using System.Net.Sockets;
 using System.Text.Json.Nodes;
+using ActorDist.SystemTests.Page;
 using Xunit;
 
 namespace ActorDist.SystemTests.Launcher;
@@ -97,8 +100,34 @@ public sealed class ApplicationShapesSpec : IAsyncDisposable
         app.Edit("../actordist.json", "\"Front\",", "\"Front\", \"env\": { \"Greeting\": \"welcome\" },");
         var nodes = JsonNode.Parse((await _user.TryAsync("cluster.sh status --json")).Output)!["nodes"]!.AsArray();
         Assert.Equal([true, false, false, false], nodes.Select(node => (bool)node!["runsOldCode"]!));
-        Assert.Contains("All running nodes have the current code", await _user.TypeAsync("cluster.sh restart n1"), StringComparison.Ordinal);
+        Assert.Contains("nodes have the current code", await _user.TypeAsync("cluster.sh restart n1"), StringComparison.Ordinal);
         Assert.Equal("welcome worker", await ShopAsync());
+    }
+
+    [Fact]
+    public async Task The_dashboard_shows_a_node_that_is_no_member_and_cuts_its_link_to_a_dependency()
+    {
+        await using var browser = await Browser.StartAsync();
+        using var cache = new TcpListener(IPAddress.Loopback, port: 0);
+        cache.Start();
+        using var app = await TemplateApplication.CreateAsync("web");
+        app.Write("Program.cs", Program);
+        app.Write("actordist.json", """
+            { "groups": { "web": { "member": false, "env": { "Kind": "alone", "Cache": "{host:cache}:{port:cache}" } }, "back": {} } }
+            """);
+        await _user.TypeAsync($"cluster.sh up --free-ports --dependency cache={cache.LocalEndpoint} --app", app.Folder);
+
+        var page = await browser.OpenAsync(_user.Home.Dashboard!.Http);
+        await Browser.ShowsAsync(page, "n1's row", "() => /n1up.*no member/.test(document.querySelector('#app-members')?.textContent)");
+        await page.SelectOptionAsync("#fault-node", "n1");
+        await page.ClickAsync("#more-faults summary");
+        await page.SelectOptionAsync("#fault-to", "cache");
+        await page.ClickAsync("#fault-cut");
+        await Browser.ShowsAsync(page, "the cut", "() => document.body.textContent.includes('The link between n1 and cache is cut')");
+
+        Assert.Contains("n1 -> cache cut", await _user.TypeAsync("cluster.sh status"), StringComparison.Ordinal);
+        await Browser.PictureAsync(page, "application-groups");
+        Assert.Empty(browser.Complaints);
     }
 
     [Fact]

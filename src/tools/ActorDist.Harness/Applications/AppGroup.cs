@@ -6,4 +6,8 @@ namespace ActorDist.Harness.Applications;
 /// <param name="Layout">The names and counts of all groups in the file, which decide the numbers of its nodes.</param>
 /// <param name="IsMember">Whether its nodes join the Akka cluster.</param>
 /// <param name="Roles">Null keeps the application's own roles.</param>
-internal sealed record AppGroup(string Name, string File, string Layout, bool IsMember, IReadOnlyList<string>? Roles);
+internal sealed record AppGroup(string Name, string File, string Layout, bool IsMember, IReadOnlyList<string>? Roles)
+{
+    /// <summary>Whether the lab's requests go to its nodes.</summary>
+    public bool GetsTraffic { get; init; } = true;
+}

@@ -37,4 +37,7 @@ internal sealed record AppSpec(
 
     /// <summary>False for a node that does not join the Akka cluster, such as a web front end.</summary>
     public bool IsMember(int nodeNumber) => BuildOf(nodeNumber).IsMember;
+
+    /// <summary>False for a node that the lab's requests must skip, although it may serve HTTP.</summary>
+    public bool GetsTraffic(int nodeNumber) => BuildOf(nodeNumber).Group?.GetsTraffic ?? true;
 }

@@ -37,7 +37,7 @@ internal static class AppCompiler
         };
     }
 
-    /// <summary>Returns a build whose files are still in the project's own folders, without the settings in <c>actordist.json</c>.</summary>
+    /// <summary>Returns a build whose files are still in the project's folders. It lacks the settings of <c>actordist.json</c>.</summary>
     /// <exception cref="ClusterException">The build failed, or the project is not a program.</exception>
     public static async Task<AppBuild> BuildAsync(string project, string? launchProfile, CancellationToken cancellation)
     {
@@ -57,7 +57,7 @@ internal static class AppCompiler
         var folder = Path.GetDirectoryName(project)!;
         var assembly = Path.GetFullPath(result["TargetPath"], folder);
         if (!File.Exists(Path.ChangeExtension(assembly, "runtimeconfig.json")))
-            throw new ClusterException($"{Path.GetFileName(project)} is not a .NET program. Pass the project that starts the actor system.");
+            throw new ClusterException($"{Path.GetFileName(project)} is not a .NET program. Pass a project that dotnet run can start.");
 
         await Console.Error.WriteLineAsync($"built {Path.GetFileName(project)} in {clock.Elapsed.TotalSeconds:0.0} s");
         return new AppBuild(project, assembly, Arguments: [], Variables: [])

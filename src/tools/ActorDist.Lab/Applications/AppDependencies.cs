@@ -27,7 +27,7 @@ internal static partial class AppDependencies
         return all;
     }
 
-    /// <summary>Lines about each dependency: the settings that were redirected, and a warning if none uses it or it does not listen.</summary>
+    /// <summary>Lists the settings that were redirected, and warns of a dependency that no node uses or that does not listen.</summary>
     public static async Task<IReadOnlyList<string>> DescribeAsync(ClusterHome home, ClusterSpec spec, CancellationToken cancellation)
     {
         if (spec.App is not { Dependencies.Count: > 0 } app)

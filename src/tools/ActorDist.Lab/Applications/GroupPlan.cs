@@ -12,6 +12,9 @@ internal sealed record GroupPlan
     /// <summary>False for a program that does not join the Akka cluster, such as a web front end. The default is true.</summary>
     public bool Member { get; init; } = true;
 
+    /// <summary>False if the lab must send no requests to these nodes, because they serve other routes. The default is true.</summary>
+    public bool Traffic { get; init; } = true;
+
     /// <summary>Akka roles that replace the application's own.</summary>
     public IReadOnlyList<string>? Roles { get; init; }
 

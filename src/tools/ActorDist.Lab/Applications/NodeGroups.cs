@@ -23,7 +23,7 @@ internal static class NodeGroups
     public static string? FileOf(AppBuild build) =>
         build.Group is { } group ? Path.GetFullPath(group.File, Path.GetDirectoryName(build.Project)!) : null;
 
-    /// <summary>Adds the arguments, variables and roles that the files have now. Later wins: the project's, every group's, its own.</summary>
+    /// <summary>Adds the files' current arguments, variables and roles. Later wins: the project's, every group's, its own.</summary>
     /// <exception cref="ClusterException">A file is invalid, or no longer gives the same nodes the same projects.</exception>
     public static AppBuild WithCurrentSettings(AppBuild build)
     {
@@ -75,7 +75,8 @@ internal static class NodeGroups
 
             var location = Path.Combine(Path.GetDirectoryName(path)!, plan.Project.Replace('\\', '/'));
             var project = AppCompiler.FindProject(location, $"groups.{name}.project in {path}");
-            var group = new AppGroup(name, Path.GetRelativePath(Path.GetDirectoryName(project)!, path), layout, plan.Member, plan.Roles);
+            var file = Path.GetRelativePath(Path.GetDirectoryName(project)!, path);
+            var group = new AppGroup(name, file, layout, plan.Member, plan.Roles) { GetsTraffic = plan.Traffic };
             builds.AddRange(Enumerable.Repeat(new AppBuild(project, Assembly: "", [], []) { Group = group }, plan.Count));
         }
 

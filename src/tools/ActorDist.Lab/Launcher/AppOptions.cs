@@ -96,7 +96,7 @@ internal sealed class AppOptions
             throw new ClusterException($"--set takes path=value; got '{wrong}'.");
 
         if (count is not null && app.GroupedNodes is { } total && count != total)
-            throw new ClusterException($"The groups in {AppFile.Name} have {total} nodes, not {count}. Omit the number, or change a count.");
+            throw new ClusterException($"The groups in {AppFile.Name} have {total} nodes, not {count}. Omit the number, or edit a count.");
 
         var spec = ClusterSpec.Of(count ?? app.GroupedNodes ?? DefaultNodes, "demo", freePorts, settings);
         return spec with

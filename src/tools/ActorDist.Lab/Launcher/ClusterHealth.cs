@@ -76,13 +76,14 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
             isOneStart && Commands.All(IsStart) ? [$"cluster.sh start {names}"] : Commands);
     }
 
-    /// <summary>The clusters that an application's nodes have formed, each as the names of its members. Several are a split brain.</summary>
+    /// <summary>The members of each cluster that an application's nodes have formed. Several clusters are a split brain.</summary>
     public IReadOnlyList<string[]> SeparateClusters()
     {
         List<string[]> clusters = [];
         var ofMembers = Views.Where(view => Registers(view) is null && view.Nodes.Any(node => node.State is "up" && IsSelf(view, node)));
-        foreach (var members in ofMembers.Select(view => view.Nodes.Select(node => node.Name).ToArray()).OrderByDescending(all => all.Length))
+        foreach (var view in ofMembers.OrderByDescending(view => view.Nodes.Count))
         {
+            string[] members = [.. view.Nodes.Select(node => node.Name)];
             if (!clusters.Exists(known => known.Intersect(members, StringComparer.Ordinal).Any()))
                 clusters.Add(members);
         }
