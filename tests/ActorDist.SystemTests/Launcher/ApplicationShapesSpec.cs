@@ -138,11 +138,11 @@ public sealed class ApplicationShapesSpec : IAsyncDisposable
 
         await _user.TypeAsync("cluster.sh up 2 --free-ports --app", app.Folder);
         await _user.TypeAsync("cluster.sh stop n1 --no-wait");
-        Assert.Contains("2 of 2 members are up", await _user.TypeAsync("cluster.sh start n1 --no-wait"), StringComparison.Ordinal);
+        Assert.Contains("2 of 2 members are up", await _user.TypeAsync("cluster.sh start n1"), StringComparison.Ordinal);
 
         await _user.TypeAsync("cluster.sh up 2 --fresh --free-ports --own-join --app", app.Folder);
         await _user.TypeAsync("cluster.sh stop n1 --no-wait");
-        var restarted = await _user.TypeAsync("cluster.sh start n1 --no-wait");
+        var restarted = await _user.TypeAsync("cluster.sh start n1");
         Assert.Contains("Split brain: [n1] and [n2] are separate clusters", restarted, StringComparison.Ordinal);
         Assert.Equal(1, (await _user.TryAsync("cluster.sh up")).ExitCode);
     }

@@ -91,19 +91,19 @@ internal sealed class UpCommand
     private static void RequireSameProgram(ClusterHome home, AppSpec? kept, AppSpec? wanted)
     {
         var isRunning = home.Alive.Count > 0;
-        var isSame = ProjectsOf(kept).SequenceEqual(ProjectsOf(wanted), StringComparer.Ordinal);
+        var isSame = OriginsOf(kept).SequenceEqual(OriginsOf(wanted));
         var addsNodes = isRunning && wanted is null;
         if (isSame || addsNodes)
             return;
 
-        if (kept?.GroupedNodes is not null && string.Equals(kept.Name, wanted?.Name, StringComparison.Ordinal))
+        if ((kept?.GroupedNodes ?? wanted?.GroupedNodes) is not null && string.Equals(kept?.Name, wanted?.Name, StringComparison.Ordinal))
             throw new ClusterException("The groups have changed, so a node could get another's data. To delete the data, add --fresh.");
 
         throw new ClusterException(
             $"{home.Folder} holds a cluster of {kept?.Name ?? "ActorDist nodes"}. To replace it and delete its data, "
             + "add --fresh. To start it as it was, run: cluster.sh up");
 
-        static IEnumerable<string> ProjectsOf(AppSpec? app) => app?.Builds.Select(build => build.Project) ?? [];
+        static IEnumerable<(string, string?)> OriginsOf(AppSpec? app) => app?.Builds.Select(build => build.Origin) ?? [];
     }
 
     /// <summary>Builds the application, if there is one, before anything is stopped or deleted.</summary>
