@@ -3,12 +3,9 @@ using System.Diagnostics;
 using System.Net;
 using System.Text.Json.Nodes;
 using ActorDist.Bench.Autoscale.Scaling.Postgres;
-using ActorDist.Cluster.Faults.Links;
-using ActorDist.Faults.Tested;
 using ActorDist.Harness.Links;
 using ActorDist.Testbed.Processes;
 using Xunit;
-using LinkFault = ActorDist.Cluster.Faults.Links.LinkFault;
 
 namespace ActorDist.SystemTests.Launcher;
 
@@ -108,7 +105,7 @@ public sealed class ApplicationDependencySpec : IDisposable
         Assert.Equal("tea", await CallAsync("n2", HttpMethod.Get, "carts/7"));
 
         var links = new FaultSwitchLinks(() => user.Home.Nodes);
-        await links.ApplyAsync([LineLink.Of(new LinkFault(new Link("n2", "db"), LinkRule.Cut))], Cancellation);
+        await links.ApplyAsync([new { From = "n2", To = "db", Cut = true }], Cancellation);
         var held = CallAsync("n2", HttpMethod.Post, "carts/7/items/milk");
         await Eventually.HoldsAsync(async () => await links.LookAsync(Cancellation) is not null, () => "n2 counts a dropped frame");
         Assert.Equal("tea", await CallAsync("n1", HttpMethod.Get, "carts/7"));
