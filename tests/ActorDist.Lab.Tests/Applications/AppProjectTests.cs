@@ -40,7 +40,7 @@ public sealed class AppProjectTests : IDisposable
     [InlineData("""{ "traffic": { "route": "/orders" } }""", "at $.traffic.route. There is no field 'route'. Did you mean 'routes'?")]
     [InlineData("""{ "traffic": { "routes": "/orders" } }""", "at $.traffic.routes. Give it once, as a list")]
     [InlineData("""{ "env": { "A": "1" }, "env": { "B": "2" } }""", "at $.env. Give it once, as an object")]
-    [InlineData("""{ "env": { "A": "1", "A": "2" } }""", "each name appears once")]
+    [InlineData("""{ "env": { "A": "1", "A": "2" } }""", "at $.env.A. Give it once")]
     [InlineData("""{ "env": { "Logging": { "Level": "Debug" } } }""", "at $.env.Logging. Give it once, as a string, number")]
     [InlineData("{\n  \"arguments\": [] }", "in line 2, at $.arguments. There is no field 'arguments'. Did you mean 'args'?")]
     [InlineData("""{ "groups": { "a.b": { "cuont": 2 } } }""", "Did you mean 'count'? The fields are: project, count")]
