@@ -93,8 +93,7 @@ internal sealed class AppAgent
         LaunchedNode.Current = new LaunchedNode(agent.Peers.Find) { Palettes = [new LinkPalette(settings.Home)] };
         TestedIdentity.Starting[agent.Peers.Self.Port] = agent.Identity;
         var extension = $"akka.extensions = [\"{typeof(AgentExtension).FullName}, {typeof(AgentExtension).Assembly.GetName().Name}\"]";
-        var overrides = NodeOverrides.Of(settings, agent.Peers.Self, system: null, own: null);
-        Environment.SetEnvironmentVariable(AgentSettings.HoconVariable, $"{overrides}\n{extension}");
+        Environment.SetEnvironmentVariable(AgentSettings.HoconVariable, $"{agent.Overrides(system: null, own: null)}\n{extension}");
         HostInterceptor.Install(agent.Configure, new KestrelEndpoints(agent.Peers.Self, settings.ChosenUrls), agent.OnBuilt);
         foreach (var dependency in settings.Dependencies)
             DependencyLink.Start(dependency, agent.Peers.Self.NamedPorts![dependency.Name], agent.Identity.Faults);
@@ -126,10 +125,13 @@ internal sealed class AppAgent
     {
         _host = services.GetService<IHostApplicationLifetime>();
         var own = akka.Configuration.GetOrElse(Config.Empty);
-        akka.AddHocon(NodeOverrides.Of(_settings, Peers.Self, HostedSystemName.Of(akka), own), HoconAddMode.Prepend);
+        akka.AddHocon(Overrides(HostedSystemName.Of(akka), own), HoconAddMode.Prepend);
         if (_settings.IsMember)
             akka.WithExtension<ProblemWatch.Provider>().AddStartup((started, _) => Attach(started));
     }
+
+    private string Overrides(string? system, Config? own) =>
+        $"{TestedTransport.Hocon}\n{NodeOverrides.Of(_settings, Peers.Self, system, own)}";
 
     /// <summary>A member's host matters only if it runs the actor system.</summary>
     private void OnBuilt(IHost host)

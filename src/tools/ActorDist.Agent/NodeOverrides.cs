@@ -1,11 +1,10 @@
-using ActorDist.Faults;
 using ActorDist.Harness.Applications;
 using Akka.Actor;
 using Akka.Configuration;
 
 namespace ActorDist.Agent;
 
-/// <summary>The HOCON that goes before an application's own settings. It depends only on the arguments.</summary>
+/// <summary>The addresses, seeds and roles that go before an application's own settings. They depend only on the arguments.</summary>
 internal static class NodeOverrides
 {
     private const string SeedNodes = "akka.cluster.seed-nodes";
@@ -21,7 +20,6 @@ internal static class NodeOverrides
           port = {{node.Port}}
           public-port = {{node.Port}}
         }
-        {{TestedTransport.Hocon}}
         {{Joining(settings, system, own ?? Config.Empty)}}
         {{settings.Hocon}}
         """;

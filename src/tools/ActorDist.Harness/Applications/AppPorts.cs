@@ -17,7 +17,10 @@ internal static class AppPorts
     public static IEnumerable<string> WellKnownNames => WellKnown.Select(port => port.Name);
 
     /// <summary>Adds a free port for each name that a node lacks. It changes nothing for ActorDist nodes.</summary>
-    public static ClusterSpec Assign(ClusterSpec spec)
+    public static ClusterSpec Assign(ClusterSpec spec) => Assign(spec, FreePorts.Next);
+
+    /// <summary>The same with another source of ports.</summary>
+    public static ClusterSpec Assign(ClusterSpec spec, Func<int> nextPort)
     {
         if (spec.App is not { } app)
             return spec;
@@ -29,7 +32,7 @@ internal static class AppPorts
 
         // Only a member serves pbm.
         NodeSpec WithPorts(NodeSpec node) =>
-            node with { NamedPorts = Complete(node, names), PbmPort = app.IsMember(node.Number) ? node.PbmPort : 0 };
+            node with { NamedPorts = Complete(node, names, nextPort), PbmPort = app.IsMember(node.Number) ? node.PbmPort : 0 };
     }
 
     /// <summary>The names of the ports in an application's placeholders.</summary>
@@ -44,11 +47,11 @@ internal static class AppPorts
         .Where(port => node.NamedPorts?.ContainsKey(port.Name) is true)
         .Select(port => $"{port.Setting} = {node.NamedPorts![port.Name]}");
 
-    private static Dictionary<string, int> Complete(NodeSpec node, List<string> names)
+    private static Dictionary<string, int> Complete(NodeSpec node, List<string> names, Func<int> nextPort)
     {
         var ports = node.NamedPorts?.ToDictionary(StringComparer.Ordinal) ?? new Dictionary<string, int>(StringComparer.Ordinal);
         foreach (var name in names.Where(name => !ports.ContainsKey(name)))
-            ports[name] = FreePorts.Next();
+            ports[name] = nextPort();
         return ports;
     }
 }

@@ -54,6 +54,10 @@ internal sealed record AppFile
 
     public static string PathBeside(string project) => Path.Combine(Path.GetDirectoryName(project)!, Name);
 
+    /// <summary>The check of the first file that has one.</summary>
+    /// <exception cref="ClusterException">A file is invalid.</exception>
+    public static CheckPlan CheckOf(AppSpec app) => AllOf(app.Builds).Select(file => file.Check).MaxBy(check => check.Write is not null)!;
+
     /// <exception cref="ClusterException">The file is invalid.</exception>
     public static AppFile Beside(string project) => At(PathBeside(project));
 
