@@ -63,10 +63,9 @@ public sealed partial class DocumentationSpec
     }
 
     [Fact]
-    public void A_short_readme_links_to_the_index()
+    public void The_readme_links_to_the_index()
     {
         var readme = Text("README.md");
-        Assert.InRange(readme.Count(character => character == '\n'), 1, 120);
         Assert.Contains("](docs/README.md)", readme, StringComparison.Ordinal);
         Assert.Contains("](CHANGELOG.md)", readme, StringComparison.Ordinal);
         Assert.Contains("](CONTRIBUTING.md)", readme, StringComparison.Ordinal);

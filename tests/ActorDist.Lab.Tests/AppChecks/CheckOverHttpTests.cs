@@ -125,7 +125,7 @@ public sealed class CheckOverHttpTests : IAsyncDisposable
     {
         Assert.Null(await TryAsync(Carts with { Retry = retry }));
         _writeStatus = 504;
-        _client!.Retrying += () => _writeStatus = 204;
+        _client!.Retrying = () => _writeStatus = 204;
 
         var step = await _client.StepAsync(Cancellation);
 

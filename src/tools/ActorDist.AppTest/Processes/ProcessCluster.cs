@@ -6,7 +6,6 @@ using ActorDist.Harness.Links;
 using ActorDist.Harness.Processes;
 using ActorDist.Lab.AppChecks;
 using ActorDist.Lab.Launcher;
-using ActorDist.Testbed.Processes;
 using LinkFault = ActorDist.Cluster.Faults.Links.LinkFault;
 
 namespace ActorDist.AppTest.Processes;
@@ -26,11 +25,9 @@ internal sealed class ProcessCluster(ClusterHome home, CancellationToken cancell
     private readonly FaultSwitchLinks _links = new(() => home.Nodes);
     private readonly Dictionary<string, int> _starts = new(StringComparer.Ordinal);
 
-    public IReadOnlyList<NodeSpec> Nodes => home.Spec.Nodes;
+    public ClusterSpec Spec => home.Spec;
 
-    public IReadOnlyList<string> Members => [.. Nodes.Select(node => node.Name)];
-
-    public IReadOnlyList<string> Dependencies => [];
+    public IReadOnlyList<string> Dependencies => [.. Spec.App!.Dependencies.Select(dependency => dependency.Name)];
 
     public Task KillAsync(string node) => IfRunningAsync(node, process => process.KillAsync(cancellation));
 
@@ -50,7 +47,7 @@ internal sealed class ProcessCluster(ClusterHome home, CancellationToken cancell
         var ended = home.Nodes.Except(home.Alive).ToList();
         foreach (var node in ended)
         {
-            var log = AppLog.Explain(node.LogTail(2000)).ToList();
+            var log = AppLog.Explain(node.LogTail(2000), node.ExitCode).ToList();
             if (node.ExitCode is Aborted or UnhandledException)
             {
                 var crash = new Violation(ViolationKind.Crashed, $"{node.Name} crashed with an unhandled exception.", []);
@@ -76,7 +73,7 @@ internal sealed class ProcessCluster(ClusterHome home, CancellationToken cancell
 
         lock (_starts)
             _starts.Remove(node);
-        if (!Members.Contains(node, StringComparer.Ordinal))
+        if (!process.IsMember)
             return new MemberSight([], []);
 
         try

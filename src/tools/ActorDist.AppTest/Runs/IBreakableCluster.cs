@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Faults.Links;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.AppTest.Runs;
@@ -6,10 +7,12 @@ namespace ActorDist.AppTest.Runs;
 /// <summary>The nodes of an application, as processes or on simulated machines.</summary>
 internal interface IBreakableCluster
 {
-    IReadOnlyList<NodeSpec> Nodes { get; }
+    ClusterSpec Spec { get; }
+
+    IReadOnlyList<NodeSpec> Nodes => Spec.Nodes;
 
     /// <summary>The names of the nodes that join the Akka cluster.</summary>
-    IReadOnlyList<string> Members { get; }
+    IReadOnlyList<string> Members => [.. Spec.Members().Select(node => node.Name)];
 
     /// <summary>The names of the databases and other servers to which a node's link can be broken.</summary>
     IReadOnlyList<string> Dependencies { get; }

@@ -42,12 +42,12 @@ internal sealed class TestLoad : IAsyncDisposable
     public async Task AfterReplyOfAsync(string node, Func<Task> fault)
     {
         var reply = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        _client.Acknowledged += OnReply;
+        _client.Acknowledged = OnReply;
         for (var write = 0; write < 2 * CheckHistory.ActiveKeys; write++)
             _ = Start(node);
 
         await Task.WhenAny(reply.Task, Task.Delay(TimeSpan.FromSeconds(1), CancellationToken.None));
-        _client.Acknowledged -= OnReply;
+        _client.Acknowledged = null;
         await fault();
 
         void OnReply(string replier)

@@ -81,7 +81,7 @@ internal sealed class TestRun : IDisposable
 
     private async Task<string> TestAsync()
     {
-        if (await new RouteTrial(_client, _cancellation).RunAsync(_cluster.Nodes) is { } failure)
+        if (await new RouteTrial(_client, _cancellation).RunAsync([.. _cluster.Spec.TrafficNodes()]) is { } failure)
             throw await _doctor.ExplainAsync(failure.Reason, failure.Answer);
 
         _log.Add("routes", $"the write and the read work through {string.Join(", ", _client.Nodes.Select(node => node.Name))}");

@@ -17,22 +17,21 @@ internal sealed class SimulatedAppCluster : IBreakableCluster
     private const string Database = "the database";
     private const int MaxStarts = 4;
 
-    private readonly ClusterSpec _spec;
+    private readonly SimulatedLauncher _launcher;
     private readonly TestedCluster _cluster;
     private readonly SimulatedDatabase _database;
     private readonly Dictionary<string, int> _starts = new(StringComparer.Ordinal);
     private long _affectedAtHeal;
 
-    private SimulatedAppCluster(ClusterSpec spec, TestedCluster cluster, SimulatedDatabase database)
+    private SimulatedAppCluster(ClusterSpec spec, SimulatedLauncher launcher, TestedCluster cluster, SimulatedDatabase database)
     {
-        _spec = spec;
+        Spec = spec;
+        _launcher = launcher;
         _cluster = cluster;
         _database = database;
     }
 
-    public IReadOnlyList<NodeSpec> Nodes => _spec.Nodes;
-
-    public IReadOnlyList<string> Members => [.. Nodes.Select(node => node.Name)];
+    public ClusterSpec Spec { get; }
 
     /// <summary>The routes have been tried by the time this is asked, so an application with a journal has stored an event.</summary>
     public IReadOnlyList<string> Dependencies => _database.StoredEvents > 0 ? [Database] : [];
@@ -55,7 +54,7 @@ internal sealed class SimulatedAppCluster : IBreakableCluster
             throw CannotStart("A node did not start in the simulator.", $"{e.GetType().Name}: {e.Message}");
         }
 
-        var cluster = new SimulatedAppCluster(spec, started, database);
+        var cluster = new SimulatedAppCluster(spec, launcher, started, database);
         if (await new ClusterRecovery(cluster, CancellationToken.None).WaitAsync() is { } obstacle)
             throw CannotStart("The nodes did not form a cluster in the simulator.", $"{obstacle}.");
         return cluster;
@@ -140,15 +139,17 @@ internal sealed class SimulatedAppCluster : IBreakableCluster
             return null;
 
         _starts.Remove(node.Name);
-        if (!Members.Contains(node.Name, StringComparer.Ordinal))
+        if (!Spec.App!.IsMember(NodeSpec.NumberOf(node.Name)))
             return new MemberSight([], []);
         if (ActorSystems.On(node.Machine().Inner) is not { } system || !system.TryGetExtension<AkkaCluster>(out var cluster))
             return null;
 
+        _launcher.JoinIfSeedless(node, cluster);
         var state = cluster.State;
         var up = state.Members.Except(state.Unreachable).Where(member => member.Status == MemberStatus.Up);
         return new MemberSight([.. state.Members.Select(NameOf)], [.. up.Select(NameOf)]);
     }
 
-    private string NameOf(Member member) => Nodes.FirstOrDefault(node => node.Port == member.Address.Port)?.Name ?? $"{member.Address}";
+    private string NameOf(Member member) =>
+        Spec.Nodes.FirstOrDefault(node => node.Port == member.Address.Port)?.Name ?? $"{member.Address}";
 }

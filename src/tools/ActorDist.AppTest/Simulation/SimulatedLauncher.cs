@@ -8,9 +8,13 @@ using ActorDist.Harness.Processes;
 using ActorDist.Simulation;
 using ActorDist.Testbed;
 using ActorDist.Testbed.Processes;
+using Akka.Actor;
+using Akka.Configuration;
 using Akka.Hosting;
 using agent::ActorDist.Agent;
 using agent::ActorDist.Agent.AkkaBindings;
+using AgentSettings = agent::ActorDist.Harness.Applications.AgentSettings;
+using AkkaCluster = Akka.Cluster.Cluster;
 
 namespace ActorDist.AppTest.Simulation;
 
@@ -20,6 +24,7 @@ internal sealed class SimulatedLauncher : IObserver<DiagnosticListener>, IObserv
     private readonly ClusterSpec _spec;
     private readonly Assembly _program;
     private readonly Dictionary<string, HostInterceptor> _interceptors = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, AgentSettings> _unjoined = new(StringComparer.Ordinal);
 
     public SimulatedLauncher(ClusterSpec spec)
     {
@@ -45,18 +50,25 @@ internal sealed class SimulatedLauncher : IObserver<DiagnosticListener>, IObserv
         var program = new SimulatedProgram(_program, launch.Arguments) { ContentRoot = build.Content };
         foreach (var (name, value) in variables.Where(variable => variable.Key is not ("HOME" or "HOSTNAME" or "TMPDIR")))
             program.Environment[name] = value!;
-        program.Environment[AgentSettings.HoconVariable] = HoconWith([]);
+        program.Environment[AgentSettings.HoconVariable] = NodeOverrides.Of(settings, self, system: null, own: null);
+        _unjoined[node.Name] = settings;
         return program;
 
-        void Configure(AkkaConfigurationBuilder akka) =>
-            akka.AddHocon(HoconWith(settings.Seeds.Select(seed => $"\"akka.tcp://{HostedSystemName.Of(akka)}@{seed}\"")), HoconAddMode.Prepend);
+        void Configure(AkkaConfigurationBuilder akka)
+        {
+            var overrides = NodeOverrides.Of(settings, self, HostedSystemName.Of(akka), akka.Configuration.GetOrElse(Config.Empty));
+            akka.AddHocon(overrides, HoconAddMode.Prepend);
+        }
+    }
 
-        string HoconWith(IEnumerable<string> seeds) => $$"""
-            akka.remote.dot-netty.tcp { hostname = "127.0.0.1", public-hostname = "127.0.0.1", port = {{node.Port}}, public-port = {{node.Port}} }
-            akka.cluster.seed-node-timeout = 1s
-            akka.cluster.seed-nodes = [{{string.Join(", ", seeds)}}]
-            {{settings.Hocon}}
-            """;
+    /// <summary>Without Akka.Hosting, the seeds' addresses are known only once the actor system has a name.</summary>
+    public void JoinIfSeedless(TestedNode node, AkkaCluster cluster)
+    {
+        if (!_unjoined.Remove(node.Name, out var settings) || settings.OwnJoin || !cluster.Settings.SeedNodes.IsEmpty)
+            return;
+
+        var self = cluster.SelfAddress;
+        cluster.JoinSeedNodes(settings.Seeds.Select(seed => Address.Parse($"{self.Protocol}://{self.System}@{seed}")));
     }
 
     /// <summary>All machines share .NET's listeners.</summary>

@@ -46,6 +46,9 @@ internal sealed record ClusterSpec(
     /// <summary>The nodes that join the Akka cluster. An application may have others, such as a web front end.</summary>
     public IEnumerable<NodeSpec> Members() => Nodes.Where(node => App?.IsMember(node.Number) ?? true);
 
+    /// <summary>The nodes to which the lab may send an application's requests.</summary>
+    public IEnumerable<NodeSpec> TrafficNodes() => Nodes.Where(node => App?.GetsTraffic(node.Number) ?? true);
+
     /// <summary>The seed nodes.</summary>
     public IEnumerable<NodeSpec> Seeds() => Members().Take(SeedCount);
 

@@ -29,11 +29,11 @@ internal sealed class CheckClient : IDisposable
         _caller = new AppCaller(definition.Plan.Headers, History.Unwritten().Placeholders);
     }
 
-    /// <summary>Raised with the name of a node as soon as it has acknowledged a write.</summary>
-    public event Action<string>? Acknowledged;
+    /// <summary>Gets the name of a node as soon as it has acknowledged a write.</summary>
+    public Action<string>? Acknowledged { get; set; }
 
-    /// <summary>Raised before a write or a read is sent again.</summary>
-    public event Action? Retrying;
+    /// <summary>Runs before a write or a read is sent again.</summary>
+    public Action? Retrying { get; set; }
 
     public CheckDefinition Definition { get; }
 

@@ -75,7 +75,7 @@ internal sealed class AppLoad : ITrafficLoad
     public Task FindNodesAsync()
     {
         _home.Reload();
-        _nodes = [.. _home.Running.Select(node => node.Spec)];
+        _nodes = [.. _home.Running.Select(node => node.Spec).Where(node => _home.Spec.App!.GetsTraffic(node.Number))];
         _sender.Use(_nodes);
         if (_watching.IsCompletedSuccessfully)
             _watching = WatchAsync();

@@ -20,7 +20,7 @@ internal sealed record AppRequests(TrafficPlan Plain, CheckPlan Check)
         if (hasRoutes && IsChecked)
             throw new ClusterException("Pass either --route, or --write and --read.");
 
-        var files = app.Builds.Select(build => AppFile.Beside(build.Project)).ToList();
+        var files = AppFile.AllOf(app.Builds);
         var plain = Plain.Over(files.MaxBy(file => file.Traffic.Routes.Count)!.Traffic);
         var check = Check.Over(AppFile.CheckOf(app));
         if (!hasRoutes && new AppRequests(plain, check) is { IsChecked: true } found)

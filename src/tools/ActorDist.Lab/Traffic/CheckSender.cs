@@ -41,7 +41,7 @@ internal sealed class CheckSender : IAppSender
             Claim = definition.Model.Claim,
             Unverified = "the writes have not been read again yet.",
         });
-        _client.Retrying += Tally.Seconds.Retried;
+        _client.Retrying = Tally.Seconds.Retried;
     }
 
     public AppTally Tally { get; }
@@ -173,7 +173,11 @@ internal sealed class CheckSender : IAppSender
         };
     }
 
-    private List<NodeSpec> ServingNodes() => [.. _home.Running.Select(node => node.Spec).Where(node => !_withoutHttp.Contains(node.Name))];
+    private List<NodeSpec> ServingNodes() =>
+    [
+        .. _home.Running.Select(node => node.Spec)
+            .Where(node => _home.Spec.App!.GetsTraffic(node.Number) && !_withoutHttp.Contains(node.Name)),
+    ];
 
     private async Task<bool> AreReadyAsync(CancellationToken cancellation)
     {
