@@ -33,22 +33,31 @@ internal sealed class TestCommand(TestOptions options, ParseResult parsed, strin
 
         return command.WithAction(async (parsed, cancellation) =>
         {
-            var scratch = Directory.CreateTempSubdirectory("actordist-test-");
             try
             {
-                return await new TestCommand(options, parsed, scratch.FullName, cancellation).RunAsync();
+                return await RunInScratchAsync(options, parsed, cancellation);
             }
-            catch (ClusterException e)
+            catch (Exception e) when (!cancellation.IsCancellationRequested)
             {
-                // Exit code 1 must mean a violation.
-                await parsed.InvocationConfiguration.Error.WriteLineAsync($"error: {Installation.Current.Hint(e.Message)}");
+                // Exit code 1 must mean a violation, whatever else has failed.
+                var cause = e is ClusterException or IOException or UnauthorizedAccessException ? e.Message : $"{e}";
+                await parsed.InvocationConfiguration.Error.WriteLineAsync($"error: {Installation.Current.Hint(cause)}");
                 return CommandAction.BadUsage;
             }
-            finally
-            {
-                scratch.Delete(recursive: true);
-            }
         });
+    }
+
+    private static async Task<int> RunInScratchAsync(TestOptions options, ParseResult parsed, CancellationToken cancellation)
+    {
+        var scratch = Directory.CreateTempSubdirectory("actordist-test-");
+        try
+        {
+            return await new TestCommand(options, parsed, scratch.FullName, cancellation).RunAsync();
+        }
+        finally
+        {
+            scratch.Delete(recursive: true);
+        }
     }
 
     private async Task<int> RunAsync()

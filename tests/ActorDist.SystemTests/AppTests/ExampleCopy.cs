@@ -45,7 +45,10 @@ internal sealed class ExampleCopy : IDisposable
     public async Task<LabTestRun> TestAsync(string project, params string[] options)
     {
         string[] arguments = ["test", "--app", this[project], "--json", "--report", _root[Path.GetRandomFileName()], .. options];
-        using var script = Script.Start("scripts/lab.sh", _root["home"], arguments);
+
+        // A compiler server would outlive the test.
+        var environment = new Dictionary<string, string?>(StringComparer.Ordinal) { ["UseSharedCompilation"] = "false" };
+        using var script = Script.Start("scripts/lab.sh", Directory.CreateDirectory(_root["home"]).FullName, environment, arguments);
         var result = await script.EndAsync(Timeout);
         TestContext.Current.TestOutputHelper?.WriteLine($"{result.Error}{result.Output}");
         return new LabTestRun(result.ExitCode, JsonNode.Parse(result.Output.Length > 0 ? result.Output : "{}")!, result.Error);
