@@ -12,6 +12,9 @@ internal sealed class Timeline
     /// <summary>Begins the subject of the shard events that it reads.</summary>
     public const string Region = "request/";
 
+    /// <summary>The kind of event for a shard that its last owner no longer runs. The lab derives it for an application.</summary>
+    public const string ShardGone = "shard-gone";
+
     private const int MaxSteps = 500;
 
     /// <summary>How much later than its effect a cause may be recorded.</summary>
@@ -90,6 +93,13 @@ internal sealed class Timeline
 
     private static FaultRecord ProcessFaultOf(EventLine line) => new(line.Time, line.Subject, [line.To!]);
 
+    private static string Describe(List<MovedShard> moves)
+    {
+        return $"{moves.Count} shard{(moves.Count == 1 ? "" : "s")} from {Nodes(move => move.From)} to {Nodes(move => move.To)}";
+
+        string Nodes(Func<MovedShard, string> end) => string.Join(", ", new SortedSet<string>(moves.Select(end), StringComparer.Ordinal));
+    }
+
     private void AddCommand(EventLine line)
     {
         object input = line.Subject switch
@@ -145,6 +155,10 @@ internal sealed class Timeline
         {
             Move(line);
         }
+        else if (line.Kind is ShardGone)
+        {
+            _shards.Remove(line.Subject[Region.Length..]);
+        }
         else if (!line.Kind.StartsWith("shard-", StringComparison.Ordinal) && _members.Apply(line, soon) is { } step)
         {
             _isCoordinatorTold &= step.Kind is not ("downed" or "leaving" or "joined");
@@ -174,10 +188,12 @@ internal sealed class Timeline
         TellCoordinator(first.Time, first.Node, onlyIfMoved: _isCoordinatorTold || moves.Count == 0);
         if (moves.Count == 0)
             return;
-        var text = $"{moves.Count} shard{(moves.Count == 1 ? "" : "s")} from {Nodes(move => move.From)} to {Nodes(move => move.To)}";
-        Tell(new TimelineStep(first.Time, "moved", moves[0].From, first.Node, text, moves));
 
-        string Nodes(Func<MovedShard, string> end) => string.Join(", ", new SortedSet<string>(moves.Select(end), StringComparer.Ordinal));
+        // If a node both gives and takes, one sentence would say that shards moved from it to itself.
+        var isExchange = moves.Select(move => move.From).Intersect(moves.Select(move => move.To), StringComparer.Ordinal).Any();
+        var bySource = moves.GroupBy(move => move.From, StringComparer.Ordinal).OrderBy(source => source.Key, StringComparer.Ordinal);
+        var text = isExchange ? string.Join(", and ", bySource.Select(source => Describe([.. source]))) : Describe(moves);
+        Tell(new TimelineStep(first.Time, "moved", moves[0].From, first.Node, text, moves));
     }
 
     private void TellCoordinator(DateTimeOffset at, string node, bool onlyIfMoved)

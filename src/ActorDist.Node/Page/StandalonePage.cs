@@ -15,7 +15,7 @@ internal sealed partial class StandalonePage(params Assembly[] assemblies)
     public const string ContentType = "text/html; charset=utf-8";
 
     private static readonly string[] DashboardStyles =
-        ["uplot.css", "page.css", "player.css", "layers.css", "cluster.css", "scaling.css", "application.css"];
+        ["uplot.css", "page.css", "player.css", "layers.css", "cluster.css", "scaling.css", "problems.css", "application.css"];
 
     /// <summary>The dashboard, replaying a run. <c>save.js</c> replaces the default of <paramref name="json"/>.</summary>
     public string SavedRun(string json = "null") => Of("ActorDist: a recorded run", "replay.js", DashboardStyles, json, $"""

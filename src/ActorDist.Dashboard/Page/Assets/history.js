@@ -5,8 +5,9 @@ import { isAbsent, isOutside } from './ring.js';
 
 /**
  * @typedef {{ at: number, states: Record<string, string>, owners: Record<string, string>, coordinators: string[],
- *   links: Record<string, string>, looks?: Record<string, string> }} Frame
+ *   links: Record<string, string>, looks?: Record<string, string>, goneShards?: string[], silent?: string[] }} Frame
  * A shard keeps its last owner until another node reports it. `links` has the injected faults by `from>to`.
+ * For an application, the lab adds the shards that their last owner no longer runs, and the living nodes without a recent report.
  */
 /** @typedef {{ at: number, shard: string, from: string, to: string }} Move */
 /** @typedef {Frame & { shards: import('./ring.js').Shard[] }} Moment */

@@ -1,103 +1,55 @@
-import { request } from './access.js';
+import { inRegion } from './appregions.js';
+import { TrafficForm } from './apptraffic.js';
+import { drawLogButton } from './banner.js';
 import { seconds } from './dom.js';
-import { Histories } from './history.js';
 import { byName } from './model.js';
-import { drawProblems } from './problems.js';
+import { startLogs } from './output.js';
+import { drawRebuild } from './rebuild.js';
 import { find, h, render } from './render.js';
 import { drawShards } from './shards.js';
 
-// What the live page adds for `cluster.sh up --app`: the application's traffic, problems, members, singletons and regions.
-// It also shows the notice about old code, for any local cluster.
+// What the live page adds for `cluster.sh up --app`: the form for traffic, and the tables of members, singletons and regions.
 
 /** @typedef {import('./render.js').Child} Child */
 /**
  * @typedef {{ node: string, roles: string[], memoryBytes: number, uptimeSeconds: number, regions: string[],
- *   shards: { type: string, entities: number }[], singletons: { path: string, isRunning: boolean }[],
- *   problems: import('./problems.js').Problem[] }} Report
+ *   shards: { type: string, entities: number }[], singletons: { path: string, isRunning: boolean }[] }} Report
  */
+
+/** The other views and the Key layer need the routes of ActorDist nodes. @param {import('./run.js').Run} run */
+export function leaveNodeViews({ application }) {
+  const isNodeView = document.body.dataset.shows !== 'cluster' || /^#key(\/|$)/.test(location.hash);
+  if (application && isNodeView) location.replace('#cluster');
+}
 
 export class ApplicationView {
   #source;
-  #onAction;
-  #histories = new Histories();
-  #form = { route: '', expect: '', rate: '10' };
-  #isBusy = false;
-  #error = '';
+  #form;
 
   /** @param {import('./source.js').Source} source @param {() => void} onAction */
   constructor(source, onAction) {
     this.#source = source;
-    this.#onAction = onAction;
+    this.#form = new TrafficForm(source, onAction);
+    startLogs();
   }
 
   /** @param {string} [next] the label of the button to try next */
   draw(next) {
     const { code, model, history } = this.#source;
-    const oldNodes = code?.oldNodes ?? [];
-    find('#old-code').hidden = oldNodes.length === 0;
-    render(find('#old-code'), [`Old code runs on ${oldNodes.join(', ')}. To load your changes, run `, h('code', {}, code?.restart)]);
+    drawRebuild(this.#source);
     if (!code?.app) return;
 
     const nodes = [...model.nodes.values()];
     /** @type {Report[]} */
     const reports = nodes.filter(node => node.fresh && node.process === 'running').map(node => node.report);
-    const silent = nodes.filter(node => node.process !== 'ended' && !reports.includes(node.report)).map(node => node.name);
-    const problems = reports.flatMap(report => report.problems);
-    const members = nodes.filter(node => node.state !== 'gone')
-      .map(({ name, state }) => ({ node: name, isReachable: state !== 'unreachable' }));
-    const orphans = history.at().shards.filter(shard => shard.look === 'orphan').length;
-    drawProblems({ members, problems }, reports.length === 0 ? nodes.map(node => node.name) : silent, orphans);
     render(find('h1'), [`ActorDist: ${code.app.name}`]);
-    this.#drawForm(code.app.routes, next);
+    find('#save-answers').hidden = false;
+    this.#form.draw(code.app, next);
     render(find('#application'), [
       h('h2', {}, 'Members'), this.#members(reports, history.last.states),
       h('h2', {}, 'Singletons'), drawSingletons(reports),
       h('h2', {}, 'Shard regions'), this.#regions(reports, history.last.states),
     ]);
-  }
-
-  /** @param {string[]} defaultRoutes @param {string} [next] */
-  #drawForm(defaultRoutes, next) {
-    const { state = 'ended', rate } = this.#source.traffic ?? {};
-    const isIdle = state === 'ended';
-    const form = this.#form;
-    if (!isIdle) form.rate = String(rate);
-    /** @type {(name: 'route' | 'expect' | 'rate', label: string, attributes: object) => Child} */
-    const field = (name, label, attributes) => h('label', {}, `${label} `, h('input', {
-      id: `app-${name}`, value: form[name], disabled: !isIdle, autocomplete: 'off', spellcheck: 'false', ...attributes,
-      oninput: (/** @type {Event} */ event) => { form[name] = /** @type {HTMLInputElement} */ (event.target).value; },
-    }));
-    find('#save-answers').hidden = false;
-    const isWaiting = this.#isBusy || state === 'ending' || state === 'auditing';
-    const hasDefault = defaultRoutes.length > 0;
-    render(find('#app-traffic'), [
-      h('button', { id: 'app-send', type: 'submit', class: next === 'Start traffic' && 'next', disabled: isWaiting },
-        isIdle ? 'Start traffic' : 'Stop traffic'),
-      field('route', 'Route', {
-        placeholder: hasDefault ? defaultRoutes.join(', then ') : 'such as PUT /orders/{id} {"amount": 1}',
-        required: !hasDefault && 'required',
-        title: 'A method, a path and optionally a body. {id} is unique per request.',
-      }),
-      field('expect', 'Answer must contain', { size: 10 }),
-      field('rate', 'Requests/s', { type: 'number', min: 1, max: 1000, required: 'required' }),
-      h('p', { id: 'app-error', class: 'violated', role: 'alert' }, this.#error),
-    ]);
-    find('#app-traffic').onsubmit = event => {
-      event.preventDefault();
-      this.#send(isIdle);
-    };
-  }
-
-  /** @param {boolean} starts */
-  async #send(starts) {
-    const query = new URLSearchParams(Object.entries(this.#form).filter(([, value]) => value.trim() !== ''));
-    this.#isBusy = true;
-    this.#error = '';
-    this.#onAction();
-    const { error = '' } = await request(`/lab/traffic?${query}`, { method: starts ? 'POST' : 'DELETE' }).then(reply => reply.json())
-      .catch(() => ({ error: 'The lab did not reply, so the outcome is unknown.' }));
-    this.#error = error;
-    this.#isBusy = false;
   }
 
   /** @param {Report[]} reports @param {Record<string, string>} states */
@@ -107,26 +59,26 @@ export class ApplicationView {
       const report = reports.find(each => each.node === node);
       const state = h('span', { class: states[node] === 'up' ? 'state-good' : 'state-bad' }, states[node]);
       const address = h('a', { href: app?.addresses[node], target: '_blank' }, app?.addresses[node]);
-      if (!report) return [node, state, address, '', '', '', '', '', ''];
+      if (!report) return [node, state, address, '', '', '', '', '', '', drawLogButton(node)];
       const code = oldNodes.includes(node) ? h('span', { class: 'state-warn' }, 'old') : 'current';
       return [
         node, state, address, report.roles.join(', '), code, `${report.shards.length}`, `${entitiesIn(report.shards)}`,
-        `${Math.round(report.memoryBytes / 2 ** 20)} MiB`, seconds(report.uptimeSeconds),
+        `${Math.round(report.memoryBytes / 2 ** 20)} MiB`, seconds(report.uptimeSeconds), drawLogButton(node),
       ];
     });
-    return drawTable('members', ['Node', 'State', 'HTTP', 'Roles', 'Code', 'Shards', 'Entities', 'Memory', 'Uptime'], rows);
+    return drawTable('members', ['Node', 'State', 'HTTP', 'Roles', 'Code', 'Shards', 'Entities', 'Memory', 'Uptime', 'Log'], rows);
   }
 
   /** @param {Report[]} reports @param {Record<string, string>} states */
   #regions(reports, states) {
     const { model } = this.#source;
     const regions = [...new Set(reports.flatMap(report => report.regions))].sort(byName).map(region => {
-      const history = this.#histories.of(region);
-      history.observe(model, region);
+      const moment = inRegion(this.#source.at(Infinity), region);
+      const drawn = moment.shards.map(shard => ({ ...shard, id: shard.id.slice(region.length + 1) }));
       const shards = reports.flatMap(report => report.shards.filter(shard => shard.type === region));
       const hosts = Object.entries(states).filter(([node]) => model.nodes.get(node)?.report?.regions.includes(region));
       return h('div', {}, h('h3', {}, `${region}: ${shards.length} shards, ${entitiesIn(shards)} entities`),
-        drawShards(region, { ...history.at(), states: Object.fromEntries(hosts) }));
+        drawShards(region, { ...moment, shards: drawn, states: Object.fromEntries(hosts) }));
     });
     return h('div', { class: 'pair' }, regions.length > 0 ? regions : h('p', { class: 'quiet' }, 'No shard regions found.'));
   }

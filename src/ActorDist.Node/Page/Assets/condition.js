@@ -69,6 +69,11 @@ export function remedyOf(frame) {
   return faultyLinks(frame).length > 0 ? 'Heal' : undefined;
 }
 
+/** The button that brings back whatever is missing, if anything is. @param {Frame} now */
+export function repairOf(now) {
+  return remedyOf(now) ?? (Object.values(now.states).some(isAbsent) ? 'Repair' : undefined);
+}
+
 /** Sentences about the links, and the living nodes that are not up. @param {Frame} frame @param {string[]} replicas */
 export function describeLiving(frame, replicas) {
   const cutOff = cutOffNodes(frame, replicas);

@@ -85,6 +85,7 @@ export class Faults {
         : this.#button('pause', isLab ? 'Pause' : 'Pause 5 s', `Pausing ${node}`, pause, isAlive),
       model.processes
         && this.#button('start', 'Restart', `Starting ${node}`, call('start', ['POST', `/stage/nodes/${node}/start`]), !isAlive),
+      this.#source.application && h('button', { id: 'fault-log', type: 'button', title: `The log of ${node}`, 'data-log': node }, 'Log'),
     ];
   }
 

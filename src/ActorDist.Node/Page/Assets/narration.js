@@ -1,5 +1,5 @@
 import { attemptsAt } from './attempts.js';
-import { canLose, describeAbsent, describeLiving, describeLostMajority, faultsOf, isSettled, remedyOf } from './condition.js';
+import { canLose, describeAbsent, describeLiving, describeLostMajority, faultsOf, isSettled, remedyOf, repairOf } from './condition.js';
 import { lostOwnerOf, narrateRequest } from './requestcaption.js';
 import { secondAt } from './requests.js';
 import { isAbsent } from './ring.js';
@@ -67,11 +67,6 @@ function isNews(run, attempt, now) {
   const known = faultsOf(run.history.frameAt(attempt.endedAt ?? attempt.at));
   if (attempt.outcome === 'unanswered') known.push(attempt.via);
   return faultsOf(now).every(fault => known.includes(fault));
-}
-
-/** The button that brings back whatever is missing, if anything is. @param {Frame} now */
-function repairOf(now) {
-  return remedyOf(now) ?? (Object.values(now.states).some(isAbsent) ? 'Repair' : undefined);
 }
 
 /**

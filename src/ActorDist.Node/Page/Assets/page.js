@@ -1,4 +1,5 @@
 import { startAccounts } from './accounts.js';
+import { leaveNodeViews } from './application.js';
 import { ClusterView } from './cluster.js';
 import { Connection } from './connection.js';
 import { demoPrefix } from './demokeys.js';
@@ -92,6 +93,7 @@ setInterval(() => {
     timeline.follow(now);
     spaceTime.draw();
   }
+  leaveNodeViews(source);
   if (document.body.dataset.shows === 'cluster') clusterView.draw();
 }, lookInterval);
 

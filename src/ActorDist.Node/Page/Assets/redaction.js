@@ -1,3 +1,5 @@
+import { isCrash, typeOf } from './troubles.js';
+
 // An application's queries and bodies may hold credentials, and a saved run is made to be shared.
 
 /** @typedef {import('./answers.js').Answer} Answer */
@@ -18,10 +20,11 @@ const statusOf = ({ node, route, status }) => ({ node, route: withoutQuery(route
 export function withoutUserText(record) {
   if (!record.answers) return record;
 
-  const { succeeded, failed, wrong, lost, repeated, routes, expect, watched, lastSuccess, lastFailure, lastWrong } = record.answers;
+  const { succeeded, failed, wrong, lost, repeated, retries, claim, routes, expect } = record.answers;
+  const { watched, lastSuccess, lastFailure, lastWrong } = record.answers;
   /** @type {Answers} */
   const answers = {
-    succeeded, failed, wrong, lost, repeated,
+    succeeded, failed, wrong, lost, repeated, retries, claim,
     routes: routes.map(withoutQuery),
     expect: expect && '…',
     watched: watched.map(statusOf),
@@ -30,4 +33,13 @@ export function withoutUserText(record) {
     lastWrong: lastWrong && statusOf(lastWrong),
   };
   return { ...record, answers, audit: record.audit && { ...record.audit, sentence: '' } };
+}
+
+/**
+ * An exception's text may quote a request or a connection string. That of a crash comes from the log, which is never saved.
+ * @param {import('./troubles.js').Trouble} trouble @param {boolean} keepsUserText @returns {import('./troubles.js').Trouble}
+ */
+export function savedTrouble(trouble, keepsUserText) {
+  if (keepsUserText && !isCrash(trouble)) return trouble;
+  return { ...trouble, problem: { ...trouble.problem, exception: typeOf(trouble.problem.exception) || null } };
 }

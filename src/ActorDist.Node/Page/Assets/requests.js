@@ -25,9 +25,12 @@ export function drawRequests({ seconds, steps, now, isLab, application }, time) 
   const range = rangeOf(faults.findLast(step => !isRepair(step))?.at ?? 0, time, Math.ceil(now / 1000) * 1000);
   const left = (/** @type {number} */ at) => 100 * (at - range[0]) / (range[1] - range[0]);
   const shown = faults.filter(({ at }) => at >= range[0] && at <= range[1]);
+  // A label is on the left of its mark. Near the axis it is on the right, and the next label needs room for both.
+  const hasRoom = (/** @type {number} */ at, /** @type {number | undefined} */ before) =>
+    before === undefined || (left(at) - left(before) > 20 && left(at) > (left(shown[0].at) < 20 ? left(shown[0].at) + 40 : 0));
   const marks = [
     ...shown.map((step, i) => h('i', { class: isRepair(step) ? 'repair' : 'fault', style: `left: ${left(step.at)}%` },
-      (i === 0 || left(step.at) - left(shown[i - 1].at) > 20) && h('span', {}, labelOf(step)))),
+      hasRoom(step.at, shown[i - 1]?.at) && h('span', { class: left(step.at) < 20 && 'early' }, labelOf(step)))),
     time < now && h('i', { style: `left: ${left(time)}%` }),
   ];
   const samples = seconds.filter(({ at }) => at >= range[0] && at <= range[1]);

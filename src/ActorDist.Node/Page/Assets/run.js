@@ -13,14 +13,17 @@ import { Histories } from './history.js';
  */
 /** @typedef {{ state: string, rate: number, audit: Audit, requests: TrafficRequest[], answers?: Answers }} Traffic */
 /** @typedef {import('./answers.js').Answers} Answers */
-/** @typedef {{ name: string, routes: string[], addresses: Record<string, string> }} App */
+/** @typedef {{ write: string | null, read: string | null, model: string | null, retry: boolean }} Check */
+/** @typedef {{ name: string, routes: string[], check: Check | null, addresses: Record<string, string> }} App */
+/** @typedef {{ doing: string | null, error: string | null }} Rebuild */
 /** @typedef {{ at: number, epoch: number, names: string[] }} ReplicaSet */
 /** @typedef {{ number: number, button: string, endedAt?: number | null, error?: string | null }} Press */
 /** @typedef {{ oldNodes: string[], restart: string, app: App | null }} Code */
 /**
  * @typedef {{ now: number, frames: import('./history.js').Frame[], seconds: Second[], steps: import('./steps.js').Step[],
  *   traffic: Traffic | null, attempts?: import('./attempts.js').Attempt[], groups?: import('./fleet.js').GroupFrame[],
- *   code?: Code | null, replicaSets?: ReplicaSet[], press?: Press | null }} History
+ *   code?: Code | null, replicaSets?: ReplicaSet[], press?: Press | null, troubles?: import('./troubles.js').Trouble[],
+ *   rebuild?: Rebuild | null }} History
  * The lab's answer to /lab/history, and the main part of a saved run.
  */
 
@@ -54,6 +57,10 @@ export class Run {
   application = '';
   /** What the lab knows about the nodes' program. @type {Code | null | undefined} */
   code;
+  /** The latest press of an application's Rebuild button, in any tab. @type {Rebuild | null} */
+  rebuild = null;
+  /** @type {import('./troubles.js').Trouble[]} */
+  troubles = [];
 
   get history() { return this.histories.of('request'); }
 
@@ -69,11 +76,11 @@ export class Run {
   replicasAt(time) { return this.replicaSets.findLast(({ at }) => at <= time)?.names ?? []; }
 
   /** Appends the frames, seconds and groups, and replaces the rest. @param {History} history */
-  take({ now, frames, seconds, steps, traffic, attempts = [], groups = [], code, replicaSets = [], press = null }) {
+  take({ now, frames, seconds, steps, traffic, attempts = [], groups = [], code, replicaSets = [], press = null, troubles = [], rebuild = null }) {
     for (const frame of frames) this.history.add(frame);
     this.seconds = [...this.seconds, ...seconds].slice(-keptSeconds);
     this.groups = [...this.groups, ...groups].slice(-keptGroupFrames);
-    Object.assign(this, { now, steps, traffic, attempts, code, press });
+    Object.assign(this, { now, steps, traffic, attempts, code, press, troubles, rebuild });
     if (replicaSets.length > 0) this.replicaSets = replicaSets;
     if (code) this.application = code.app?.name ?? '';
   }

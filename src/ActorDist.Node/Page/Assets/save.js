@@ -1,4 +1,4 @@
-import { withoutUserText } from './redaction.js';
+import { savedTrouble, withoutUserText } from './redaction.js';
 
 // Writes the run into the page that StandalonePage.cs builds. replay.js reads it.
 
@@ -38,9 +38,11 @@ export async function saveRun(run, gossip, keys, keepsUserText) {
   const { now, steps, attempts, groups, shardCount, isLab, replicaSets, writes } = run;
   const seconds = keepsUserText ? run.seconds : run.seconds.map(withoutUserText);
   const traffic = keepsUserText ? run.traffic : run.traffic && withoutUserText(run.traffic);
+  const troubles = run.troubles.map(trouble => savedTrouble(trouble, keepsUserText));
+  const { frames } = run.history;
   /** @type {SavedRun} */
   const saved = {
-    history: { now, frames: run.history.frames, seconds, steps, traffic: traffic && { ...traffic, requests: [] }, attempts, groups },
+    history: { now, frames, seconds, steps, traffic: traffic && { ...traffic, requests: [] }, attempts, groups, troubles },
     shardCount, isLab, replicaSets, writes, keys,
     application: run.application,
     views: [...gossip.views.spans],

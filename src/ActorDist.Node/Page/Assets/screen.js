@@ -1,6 +1,9 @@
-import { drawAnswers, narrateApplication } from './answers.js';
+import { drawAnswers } from './answers.js';
+import { narrateApplication } from './appcaption.js';
+import { inRegion, regionsOf, withoutGoneShards } from './appregions.js';
 import { attemptsAt, stepsOfAttempts } from './attempts.js';
 import { drawAudit } from './audit.js';
+import { drawBanner } from './banner.js';
 import { drawFleet } from './fleet.js';
 import { LayerTabs, shorten, showNewest } from './layers.js';
 import { drawMembership } from './membership.js';
@@ -12,6 +15,7 @@ import { drawRequests } from './requests.js';
 import { drawLegend } from './ring.js';
 import { drawRoute } from './route.js';
 import { drawSteps, isRepair, mergeSteps } from './steps.js';
+import { stepsOfTroubles } from './troubles.js';
 
 /** @typedef {import('./history.js').Moment} Moment */
 /**
@@ -37,6 +41,8 @@ export class Screen {
   #rewind;
   /** The inputs of the drawing, which is slow to repeat for a large cluster. @type {unknown[]} */
   #drawn = [];
+  /** The application's region that the user has chosen for the drawing. */
+  #region = '';
 
   /** @param {import('./run.js').Run} run @param {import('./rewind.js').Rewind} rewind */
   constructor(run, rewind) {
@@ -51,8 +57,9 @@ export class Screen {
     const moment = run.at(time);
     const layer = this.tabs.current;
     const showsShards = layer === 'cluster';
-    const { fact, next, attempt } = run.application ? narrateApplication(run, time) : narrate(run, moment, time);
+    const { fact, next, attempt } = run.application ? narrateApplication(run, withoutGoneShards(moment), time) : narrate(run, moment, time);
     document.body.classList.toggle('application', run.application !== '');
+    if (run.application) drawBanner(run, moment, time);
     const suggested = showsShards && scene.offersButtons && this.#rewind.isLive ? next : undefined;
     find('#screen').dataset.layer = layer;
     const isCountKnown = !scene.outage || !this.#rewind.isLive;
@@ -77,10 +84,11 @@ export class Screen {
 
   /** The times at which the visible layer changes, in order. @param {Scene} scene */
   stops({ gossip, key }) {
-    const { history, attempts, groups } = this.#run;
+    const { history, attempts, groups, troubles } = this.#run;
     if (this.tabs.current === 'membership') return history.stops(gossip.times);
     if (this.tabs.current === 'key') return history.stops(key.times);
-    return history.stops([...attempts.flatMap(({ at, endedAt }) => [at, endedAt ?? at]), ...groups.map(({ at }) => at)]);
+    const spans = [...attempts, ...troubles].flatMap(({ at, endedAt }) => [at, endedAt ?? at]);
+    return history.stops([...spans, ...groups.map(({ at }) => at)]);
   }
 
   /** The charts appear with the traffic, and give way to the next single request after its end. @param {number} time */
@@ -110,13 +118,20 @@ export class Screen {
       replicas: run.replicasAt(time),
       overlay: route && ((/** @type {import('./ring.js').Layout} */ layout) => drawRoute(layout, moment.shards, attempt, route)),
     };
-    const drawn = [moment, options.selected, shard, [...notes].join(), options.replicas.join(), JSON.stringify(attempt)];
-    if (drawn.some((part, i) => part !== this.#drawn[i])) render(find('#ring'), [drawMoment(moment, options)]);
+    const regions = run.application ? regionsOf(run.history.last) : [];
+    const region = regions.includes(this.#region) ? this.#region : regions[0];
+    const shown = region === undefined ? moment : inRegion(moment, region);
+    const drawn = [moment, region, options.selected, shard, [...notes].join(), options.replicas.join(), JSON.stringify(attempt)];
+    if (drawn.some((part, i) => part !== this.#drawn[i])) render(find('#ring'), [drawMoment(shown, options)]);
     this.#drawn = drawn;
-    render(find('#legend'), [drawLegend(moment.shards, run.shardCount), drawKey(run, options.selected)]);
+    render(find('#legend'), [
+      regions.length > 1 && drawRegionChoice(regions, region, chosen => { this.#region = chosen; }),
+      drawLegend(shown.shards, run.shardCount),
+      drawKey(run, shown, options.selected),
+    ]);
     render(find('#fleet'), drawFleet(run.groups, time));
     if (find('#traffic').hidden) return;
-    if (run.application) drawAnswers(run, time);
+    if (run.application) drawAnswers(run, moment.states, time);
     else drawAudit(run, time);
     drawRequests(run, time);
   }
@@ -148,8 +163,9 @@ export class Screen {
 
   /** @param {number} time */
   #drawSteps(time) {
-    const { history, attempts, writes, groups } = this.#run;
-    const steps = mergeSteps([...this.#run.steps, ...stepsOfAttempts(attempts), ...writes].sort((a, b) => a.at - b.at));
+    const { history, attempts, writes, groups, troubles } = this.#run;
+    const all = [...this.#run.steps, ...stepsOfAttempts(attempts), ...stepsOfTroubles(troubles), ...writes];
+    const steps = mergeSteps(all.sort((a, b) => a.at - b.at));
     const show = (/** @type {import('./steps.js').Step} */ { at, kind, isFault }) => {
       const moves = history.moves.toReversed();
       /** @type {Record<string, { at: number }[]>} */
@@ -165,10 +181,18 @@ export class Screen {
   }
 }
 
-/** @param {import('./run.js').Run} run @param {string} [selected] the node with the halo */
-function drawKey({ application }, selected) {
+/** @param {string[]} regions @param {string} value @param {(region: string) => void} choose */
+function drawRegionChoice(regions, value, choose) {
+  const onchange = (/** @type {Event} */ event) => choose(/** @type {HTMLSelectElement} */ (event.target).value);
+  const options = regions.map(region => h('option', { value: region }, region));
+  return h('label', {}, 'Region ', h('select', { id: 'region', value, onchange }, options));
+}
+
+/** @param {import('./run.js').Run} run @param {Moment} moment @param {string} [selected] the node with the halo */
+function drawKey({ application }, { goneShards = [] }, selected) {
   return h('p', { id: 'drawing-key', class: 'quiet' },
     `Each square is a shard: a share of the ${application ? 'entities' : 'request IDs'}. `,
+    goneShards.length > 0 && `Stopped until their next message: ${goneShards.length}. `,
     selected && `The halo marks ${selected}, which the buttons below act on.`);
 }
 

@@ -1,3 +1,5 @@
+using ActorDist.Management.Problems;
+
 namespace ActorDist.Harness.Clients;
 
 /// <summary>The regions, shards and singletons that one node of an application runs.</summary>
@@ -5,6 +7,12 @@ internal sealed record AppReport(
     string Node, IReadOnlyList<string> Regions, IReadOnlyList<AppReport.Hosted> Shards, IReadOnlyList<AppReport.Singleton> Singletons)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(1);
+
+    /// <summary>Null if the node does not search for problems.</summary>
+    public IReadOnlyList<Problem>? Problems { get; init; }
+
+    /// <summary>How long before its answer the node made the report.</summary>
+    public TimeSpan Age { get; private init; }
 
     public bool RunsCoordinator =>
         Singletons.Any(singleton => singleton.IsRunning && singleton.Path.EndsWith("Coordinator", StringComparison.Ordinal));
@@ -17,7 +25,8 @@ internal sealed record AppReport(
     {
         var at = new Uri(node, "cluster/overview");
         var reply = await NodeHttp.SendAsync(HttpMethod.Get, at, body: null, Timeout, cancellation);
-        return reply.IsDone ? reply.Read<Overview>(at).Nodes.SingleOrDefault()?.Report : null;
+        var entry = reply.IsDone ? reply.Read<Overview>(at).Nodes.SingleOrDefault() : null;
+        return entry is null ? null : entry.Report with { Age = TimeSpan.FromMilliseconds(entry.AgeMs) };
     }
 
     public sealed record Hosted(string Type, string Shard, int Entities);
@@ -26,5 +35,5 @@ internal sealed record AppReport(
 
     private sealed record Overview(IReadOnlyList<Entry> Nodes);
 
-    private sealed record Entry(AppReport Report);
+    private sealed record Entry(AppReport Report, double AgeMs);
 }

@@ -17,11 +17,13 @@ namespace ActorDist.Lab.LocalDashboard;
 internal static class AppRoutes
 {
     private const string Heartbeat = ": alive\n\n";
+    private const int LogLines = 1000;
+    private const int MaxLineLength = 2000;
 
     private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(2);
 
-    public static void Map(WebApplication app, ClusterRecorder recorder, ClusterButtons buttons)
+    public static void Map(WebApplication app, ClusterRecorder recorder, ClusterButtons buttons, AppRebuild rebuild)
     {
         app.MapGet("/alive", http => JsonAnswer.WriteAsync(http, new { Alive = true }));
         app.MapGet("/events", http => KeepAliveAsync(http, app.Lifetime.ApplicationStopping));
@@ -37,6 +39,21 @@ internal static class AppRoutes
             await buttons.HealAsync();
             return "all links are healed";
         }));
+
+        // Both are under /lab, so that they require the token if the cluster has one.
+        app.MapGet("/lab/nodes/{name}/log", http => WriteLogAsync(http, recorder.Scene.Home));
+        app.MapPost("/lab/rebuild", http => JsonAnswer.DoAsync(http, () => rebuild.RunAsync(new ClusterHome(recorder.Scene.Home.Folder))));
+    }
+
+    /// <summary>The name only selects one of the cluster's nodes. It never becomes part of a path.</summary>
+    private static Task WriteLogAsync(HttpContext http, ClusterHome home)
+    {
+        var name = $"{http.Request.RouteValues["name"]}";
+        if (home.Nodes.FirstOrDefault(each => string.Equals(each.Name, name, StringComparison.Ordinal)) is not { } node)
+            return JsonAnswer.RefuseAsync(http, StatusCodes.Status404NotFound, $"The cluster has no node '{name}'.");
+
+        var lines = node.LogTail(LogLines).Select(line => line.Length > MaxLineLength ? $"{line[..MaxLineLength]} ..." : line);
+        return JsonAnswer.WriteAsync(http, new { Path = node.ConsoleLog, Lines = lines });
     }
 
     private static async Task AnswerAsync(HttpContext http, Func<Task<string>> change)

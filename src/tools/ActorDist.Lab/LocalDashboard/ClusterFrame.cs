@@ -15,6 +15,12 @@ internal sealed record ClusterFrame(
     IReadOnlyList<string> Coordinators,
     IReadOnlyDictionary<string, string> Links)
 {
+    /// <summary>An application's shards that their last node no longer runs, in order.</summary>
+    public IReadOnlyList<string> GoneShards { get; init; } = [];
+
+    /// <summary>An application's processes that have not ended, and whose problems are not known.</summary>
+    public IReadOnlyList<string> Silent { get; init; } = [];
+
     /// <summary>The state of a running node. Both sides of a partition suspect each other, so the larger side decides.</summary>
     /// <param name="name">The node.</param>
     /// <param name="views">The latest view of each running node that has answered.</param>
@@ -38,7 +44,9 @@ internal sealed record ClusterFrame(
 
     public bool ShowsSameAs(ClusterFrame other) =>
         Same(States, other.States) && Same(Owners, other.Owners) && Same(Links, other.Links)
-        && Coordinators.SequenceEqual(other.Coordinators, StringComparer.Ordinal);
+        && Coordinators.SequenceEqual(other.Coordinators, StringComparer.Ordinal)
+        && GoneShards.SequenceEqual(other.GoneShards, StringComparer.Ordinal)
+        && Silent.SequenceEqual(other.Silent, StringComparer.Ordinal);
 
     private static bool Same(IReadOnlyDictionary<string, string> a, IReadOnlyDictionary<string, string> b) =>
         a.Count == b.Count && a.All(pair => string.Equals(pair.Value, b.GetValueOrDefault(pair.Key), StringComparison.Ordinal));

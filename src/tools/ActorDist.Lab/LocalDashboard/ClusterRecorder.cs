@@ -25,6 +25,8 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
     /// <summary>The latest answer of each node. Keyed by process, so that a restarted node does not inherit one.</summary>
     private readonly ConcurrentDictionary<ProcessIdentity, Answer> _answers = [];
     private readonly ConcurrentDictionary<ProcessIdentity, EventPosition> _positions = [];
+    private readonly TroubleLog _troubles = new();
+    private readonly CrashWatch _crashes = new();
     private volatile ImmutableList<ClusterFrame> _frames = [];
     private volatile ImmutableList<Second> _seconds = [];
     private volatile TrafficStatus? _traffic;
@@ -89,8 +91,8 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
     }
 
     /// <summary>The frames, traffic and servers after three Unix times in milliseconds, with all steps, requests and the audit.</summary>
-    /// <remarks>Only a live page gets <paramref name="code"/>, the report of a <see cref="CodeWatch"/>, which has local paths.</remarks>
-    public object After(long frame, long second, long group, object? code = null) => new
+    /// <remarks>Only a live page gets <paramref name="code"/> and <paramref name="rebuild"/>, which have local paths.</remarks>
+    public object After(long frame, long second, long group, object? code = null, RebuildState? rebuild = null) => new
     {
         Frames = _frames.Where(each => each.At > frame),
         Seconds = _seconds.Where(each => each.At > second),
@@ -124,7 +126,9 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
             Original = Originals.GetValueOrDefault(attempt.Id),
         }),
         Traffic = _traffic is { } traffic ? new { traffic.State, traffic.Rate, traffic.Audit, traffic.Requests, traffic.Answers } : null,
+        Troubles = _troubles.All,
         Code = code,
+        Rebuild = rebuild,
         Now,
     };
 
@@ -164,7 +168,11 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
         var states = nodes.ToDictionary(node => node.Name, node => StateOf(node.Name, node.State, node.Answer), StringComparer.Ordinal);
         var links = nodes.SelectMany(node => node.Answer?.Rules ?? []).DistinctBy(rule => (rule.From, rule.To))
             .ToDictionary(rule => $"{rule.From}>{rule.To}", rule => rule.Rule, StringComparer.Ordinal);
-        Add(new ClusterFrame(Now, states, watch.Shards, watch.Coordinators, links));
+        var frame = new ClusterFrame(Now, states, watch.Shards, watch.Coordinators, links);
+        if (watch.Application is { } reading)
+            RecordApplication(frame, reading);
+        else
+            Add(frame);
         if (states.GetValueOrDefault(Scene.Preferred ?? "") is not "up")
             Scene.Preferred = states.FirstOrDefault(node => node.Value is "up").Key;
 
@@ -186,6 +194,24 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
 
     private string? ShardOf(string id) => _shardCount > 0 ? $"{RequestShard.Of(id, _shardCount)}" : null;
 
+    private void RecordApplication(ClusterFrame frame, AppReading reading)
+    {
+        var home = Scene.Home;
+        var now = DateTimeOffset.UtcNow;
+        var reports = reading.Reports.Where(heard => heard.Process.IsAlive).ToList();
+        var checkedNow = reports.Where(heard => heard.IsFreshAt(now) && heard.Report.Problems is not null).Select(heard => heard.Process);
+        frame = frame with
+        {
+            Owners = reading.Owners,
+            GoneShards = [.. reading.Shards.Where(shard => shard.Value.IsGone).Select(shard => shard.Key).Order(StringComparer.Ordinal)],
+            Silent = [.. home.Alive.Where(node => !checkedNow.Any(process => process == node.Identity)).Select(node => node.Name)],
+        };
+        var crashes = _crashes.Update(home, _frames is [.., var before] ? before : null, frame);
+        var problems = reports.SelectMany(heard => Trouble.OfNode(heard.Report.Node, heard.Report.Problems ?? []));
+        _troubles.Observe(frame.At, Trouble.OfTraffic(_traffic).Concat(crashes).Concat(problems));
+        Add(frame);
+    }
+
     private void Add(ClusterFrame frame)
     {
         if (_frames is [.., var last])
@@ -197,7 +223,7 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
 
             // Backdate the move to when it happened, because the watch reports it about a second late.
             var movedAt = watch.Steps.LastOrDefault(step => step.Moves.Count > 0)?.At.ToUnixTimeMilliseconds() ?? 0;
-            var isMove = frame.At - movedAt < MaxMoveLagMs && frame.ShowsSameAs(last with { Owners = frame.Owners });
+            var isMove = !IsApp && frame.At - movedAt < MaxMoveLagMs && frame.ShowsSameAs(last with { Owners = frame.Owners });
             frame = frame with { At = Math.Max(last.At + 1, isMove ? movedAt : frame.At) };
         }
 

@@ -40,8 +40,24 @@ internal sealed class CodeWatch
     {
         app.Name,
         Routes = DefaultRoutes(app),
+        Check = DefaultCheck(app),
         Addresses = home.Nodes.ToDictionary(node => node.Name, node => node.Spec.AppHttp, StringComparer.Ordinal),
     };
+
+    /// <summary>Only the fields of the page's form. The headers may hold credentials.</summary>
+    private static object? DefaultCheck(AppSpec app)
+    {
+        try
+        {
+            var check = AppFile.CheckOf(app);
+            return new { check.Write, check.Read, check.Model, check.Retry };
+        }
+        catch (Exception e) when (e is ClusterException or IOException)
+        {
+            // The file is being edited. A start of traffic reports the mistake.
+            return null;
+        }
+    }
 
     private static IReadOnlyList<string> DefaultRoutes(AppSpec app)
     {

@@ -36,8 +36,9 @@ internal static class DashboardHost
             await JsonAnswer.WriteAsync(http, overview);
         });
         var code = new CodeWatch();
-        app.MapGet("/lab/history", http => JsonAnswer.WriteAsync(
-            http, recorder.After(Time(http, "frames"), Time(http, "seconds"), Time(http, "groups"), code.Read(recorder.Scene.Home))));
+        var rebuild = new AppRebuild(app.Lifetime.ApplicationStopping);
+        app.MapGet("/lab/history", http => JsonAnswer.WriteAsync(http, recorder.After(
+            Time(http, "frames"), Time(http, "seconds"), Time(http, "groups"), code.Read(recorder.Scene.Home), rebuild.Latest)));
         var story = new StoryButtons(recorder, buttons, app.Lifetime.ApplicationStopping);
         app.MapPost("/lab/story/{button}", http => JsonAnswer.DoAsync(
             http, () => story.PressAsync($"{http.Request.RouteValues["button"]}", SeenOf(http.Request.Query))));
@@ -55,7 +56,7 @@ internal static class DashboardHost
         app.MapGet("/lab/servers", async http =>
             await JsonAnswer.WriteAsync(http, await ServerPanel.ReadAsync(recorder.Scene.Home, http.RequestAborted)));
         if (recorder.IsApp)
-            AppRoutes.Map(app, recorder, buttons);
+            AppRoutes.Map(app, recorder, buttons, rebuild);
         return app;
     }
 

@@ -14,21 +14,21 @@ internal sealed class AppFeed(string folder)
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(1);
 
     private readonly Dictionary<ProcessIdentity, long> _positions = [];
-    private readonly Dictionary<string, string> _owners = new(StringComparer.Ordinal);
+    private readonly AppShards _shards = new();
+    private volatile AppReading _latest = new([], new Dictionary<string, ShardHome>(StringComparer.Ordinal));
 
     /// <summary>The nodes that ran a shard coordinator at the last poll.</summary>
     public IReadOnlyList<string> Coordinators { get; private set; } = [];
 
-    /// <summary>The last known node of each shard.</summary>
-    public IReadOnlyDictionary<string, string> Owners => _owners;
+    /// <summary>The result of the last poll. Any thread may read it.</summary>
+    public AppReading Latest => _latest;
 
     /// <summary>Returns the events since the last call. Only members that <paramref name="majority"/> reaches own shards.</summary>
     public async Task<IReadOnlyList<EventLine>> PollAsync(MembersView? majority, CancellationToken cancellation)
     {
-        var nodes = new ClusterHome(folder).Running;
-        var members = nodes.Where(node => majority?.Member(node.Name) is { IsDown: false } && !majority.Suspects(node.Name));
-        var reading = Task.WhenAll(members.Select(node => AppReport.ReadAsync(node.Spec.Http, cancellation)));
-        var answers = await Task.WhenAll(nodes.Select(node => ReadEventsAsync(node, cancellation)));
+        var home = new ClusterHome(folder);
+        var reading = Task.WhenAll(home.Alive.Select(node => ReadReportAsync(node, cancellation)));
+        var answers = await Task.WhenAll(home.Running.Select(node => ReadEventsAsync(node, cancellation)));
         var lines = new List<EventLine>();
         foreach (var answer in answers.OfType<Answer>())
         {
@@ -36,32 +36,28 @@ internal sealed class AppFeed(string folder)
             lines.AddRange(answer.Read.Events);
         }
 
-        var reports = (await reading).OfType<AppReport>().ToList();
-        Coordinators = [.. reports.Where(report => report.RunsCoordinator).Select(report => report.Node)];
-        return [.. lines, .. Moves(reports, Coordinators.Count > 0 ? Coordinators[0] : majority?.OldestName)];
+        var heard = (await reading).OfType<HeardReport>().ToList();
+        var now = DateTimeOffset.UtcNow;
+        var members = heard.FindAll(each => each.IsFreshAt(now) && IsReached(each.Report.Node));
+        Coordinators = [.. members.Where(each => each.Report.RunsCoordinator).Select(each => each.Report.Node)];
+        var coordinator = Coordinators.Count > 0 ? Coordinators[0] : majority?.OldestName;
+        lines.AddRange(_shards.Update(members, now, coordinator));
+        _latest = new AppReading(heard, _shards.Homes);
+        return lines;
+
+        bool IsReached(string node) => majority?.Member(node) is { IsDown: false } && !majority.Suspects(node);
     }
 
-    private List<EventLine> Moves(List<AppReport> reports, string? coordinator)
+    /// <summary>A process that does not answer in time keeps its last report.</summary>
+    private async Task<HeardReport?> ReadReportAsync(NodeProcess node, CancellationToken cancellation)
     {
-        var moves = new List<EventLine>();
-        var hosts = reports.SelectMany(report => report.AllShards().Shards.Select(shard => (shard.ShardId, report.Node)))
-            .GroupBy(each => each.ShardId, each => each.Node, StringComparer.Ordinal);
-        foreach (var shard in hosts)
-        {
-            // During a hand-off, the old owner's report may still list the shard.
-            var before = _owners.GetValueOrDefault(shard.Key);
-            if (shard.Contains(before, StringComparer.Ordinal))
-                continue;
+        if (node.Identity is not { } process)
+            return null;
 
-            var owner = shard.First();
-            _owners[shard.Key] = owner;
-
-            // A shard's first start is no move.
-            var subject = Timeline.Region + shard.Key;
-            moves.Add(new EventLine(DateTimeOffset.UtcNow, coordinator ?? owner, "shard-seen", subject, before ?? owner, owner));
-        }
-
-        return moves;
+        var report = node.State == NodeState.Running ? await AppReport.ReadAsync(node.Spec.Http, cancellation) : null;
+        if (report is null)
+            return Latest.Reports.FirstOrDefault(earlier => earlier.Process == process);
+        return new HeardReport(process, report, DateTimeOffset.UtcNow - report.Age);
     }
 
     private async Task<Answer?> ReadEventsAsync(NodeProcess node, CancellationToken cancellation)

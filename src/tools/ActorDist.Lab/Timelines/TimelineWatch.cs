@@ -73,6 +73,9 @@ internal sealed class TimelineWatch : IAsyncDisposable
     /// <summary>The nodes that run a shard coordinator, as far as they are known.</summary>
     public IReadOnlyList<string> Coordinators => _appFeed?.Coordinators ?? (Members?.OldestName is { } oldest ? [oldest] : []);
 
+    /// <summary>Null for ActorDist nodes.</summary>
+    public AppReading? Application => _appFeed?.Latest;
+
     /// <summary>Reads the present state, then follows the cluster until disposed, through nodes other than the avoided ones.</summary>
     public static async Task<TimelineWatch> StartAsync(
         ClusterHome home, TimeSpan interval, CancellationToken cancellation, params string[] avoided)
@@ -174,8 +177,9 @@ internal sealed class TimelineWatch : IAsyncDisposable
         lock (_gate)
         {
             // The first poll reads the present state. All later changes come as events.
+            var members = view?.Members.Where(each => each.IsUp).Select(each => each.Name) ?? [];
             if (_updatedAt == 0)
-                _timeline.Know(view?.Members.Where(each => each.IsUp).Select(each => each.Name) ?? [], Coordinator(), feed.Owners);
+                _timeline.Know(members, Coordinator(), feed.Latest.Owners);
             _updatedAt = Stopwatch.GetTimestamp();
             foreach (var line in lines.Where(line => line.Time >= _startedAt))
                 _timeline.Add(line);

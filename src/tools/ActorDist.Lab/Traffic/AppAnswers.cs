@@ -26,6 +26,9 @@ internal sealed record AppAnswers(int Succeeded, int Failed, int Wrong)
     /// <summary>Requests that were never sent, because too many were open.</summary>
     public int Skipped { get; init; }
 
+    /// <summary>Calls that were sent again after a server error or no answer. They do not count as failed.</summary>
+    public int Retries { get; init; }
+
     /// <summary>Writes that had succeeded, and that the final reads lacked.</summary>
     public int Lost { get; init; }
 

@@ -10,7 +10,7 @@ internal sealed class AppTally(AppAnswers empty)
 
     public TrafficSeconds Seconds { get; } = new(countsFailures: true);
 
-    public AppAnswers Totals => _totals with { Skipped = Seconds.AllSkipped };
+    public AppAnswers Totals => _totals with { Skipped = Seconds.AllSkipped, Retries = Seconds.AllRetries };
 
     public void Succeeded(AppAnswer answer, TimeSpan latency)
     {

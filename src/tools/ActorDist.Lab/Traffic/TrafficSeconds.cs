@@ -12,10 +12,13 @@ internal sealed class TrafficSeconds(bool countsFailures)
     private int _open;
     private int _queued;
     private int _allSkipped;
+    private int _allRetries;
 
     public int Open => Volatile.Read(ref _open);
 
     public int AllSkipped => Volatile.Read(ref _allSkipped);
+
+    public int AllRetries => Volatile.Read(ref _allRetries);
 
     public IReadOnlyList<TrafficSample> Samples
     {
@@ -28,7 +31,11 @@ internal sealed class TrafficSeconds(bool countsFailures)
 
     public void Sent() => Count(second => second.Sent++, opened: 1);
 
-    public void Retried() => Count(second => second.Retries++);
+    public void Retried()
+    {
+        Interlocked.Increment(ref _allRetries);
+        Count(second => second.Retries++);
+    }
 
     public void Acknowledged(TimeSpan latency) =>
         Count(second => second.Latencies.Add(Math.Round(latency.TotalMilliseconds, 1)), opened: -1);
