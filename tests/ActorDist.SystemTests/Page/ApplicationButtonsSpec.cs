@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Net;
 using ActorDist.SystemTests.Launcher;
 using Microsoft.Playwright;
 using Xunit;
@@ -36,7 +37,9 @@ public sealed class ApplicationButtonsSpec : IAsyncDisposable
         await Browser.PictureAsync(_page, "app-start");
 
         await BreakLinksAsync();
+        Assert.Equal("GET /servers", await _page.InputValueAsync("#app-read"));
         await _page.ClickAsync("#app-send");
+        await ShowsAsync("#app-running:has-text('PUT /requests/{id}'):has-text('The total fits')");
         await ShowsAsync("#answers [data-watched]:has-text('GET /servers')");
         await ShowsAsync("#application h3:has-text('request: 30 shards')");
         await ShowsAsync("#app-singletons tr:has-text('requestCoordinator'):has-text('n1')");
@@ -46,6 +49,7 @@ public sealed class ApplicationButtonsSpec : IAsyncDisposable
 
         app.SetVersion("second");
         await ShowsAsync("#old-code:has-text('Old code runs on n1, n2, n3, n4')");
+        await _page.SelectOptionAsync("#app-model", "none");
         await _page.FillAsync("#app-route", "POST /poison?key=key-in-query");
         await _page.FillAsync("#app-expect", "expected-cure");
         await _page.ClickAsync("#app-send");
@@ -56,8 +60,71 @@ public sealed class ApplicationButtonsSpec : IAsyncDisposable
         Assert.Contains("It was poisoned", await _user.TypeAsync("cluster.sh logs n4"), StringComparison.Ordinal);
         Assert.Contains("/user/fragile", (await _user.TryAsync("pbm cluster doctor")).Output, StringComparison.Ordinal);
 
+        await _page.ClickAsync("#problems [data-check=restarts] [data-log]");
+        await ShowsAsync("#output[open] pre:has-text('at Fragile.OnReceive')");
+        await _page.Keyboard.PressAsync("Escape");
+
         await ReplayAsync(browser, app);
         Assert.All(browser.Complaints, complaint => Assert.Matches("net::ERR_|status of 50", complaint));
+    }
+
+    [Fact]
+    public async Task Rebuild_shows_compiler_errors_and_a_crash_and_then_loads_the_fix()
+    {
+        using var app = SampleApplication.PlainAkka();
+        await using var browser = await Browser.StartAsync();
+        await _user.TypeAsync($"cluster.sh up 1 --free-ports {Settings} --app", app.Folder);
+        _page = await browser.OpenAsync(new Uri(_user.Home.Dashboard!.Http, "#data"));
+        await ShowsAsync("#caption:has-text('press Start traffic')");
+        await RequireGuardsAsync();
+
+        app.SetVersion("second", "missingName++;");
+        await _page.ClickAsync("#rebuild");
+        await ShowsAsync("#output[open]:has-text('error CS0103'):has-text('missingName')");
+        await _page.Keyboard.PressAsync("Escape");
+        Assert.Equal("first", await VersionAsync());
+
+        app.SetVersion("second", """if (app is not null) throw new TimeoutException("text-of-crash");""");
+        await _page.ClickAsync("#rebuild");
+        await ShowsAsync("#output[open]:has-text('The restart stopped at n1')");
+        await _page.Keyboard.PressAsync("Escape");
+        await ShowsAsync("#caption:has-text('n1 crashed with TimeoutException')");
+        await ShowsAsync("#problems [data-check=crash]:has-text('text-of-crash')");
+
+        app.SetVersion("third");
+        await _page.ClickAsync("#rebuild");
+        await ShowsAsync("#problems :text('No problems found')");
+        await ShowsAsync("#rebuild:enabled");
+        Assert.Equal("third", await VersionAsync());
+
+        var file = Path.Combine(_user.Home.Folder, "run.html");
+        await _page.CheckAsync("#save-answers input");
+        var saved = await SaveAsync(file);
+        Assert.All(["text-of-crash", "missingName", app.Folder], text => Assert.DoesNotContain(text, saved, StringComparison.Ordinal));
+        _page = await browser.OpenAsync(new Uri(file));
+        await _page.Locator("#steps [data-kind=crashed] button").Last.ClickAsync();
+        await ShowsAsync("#problems [data-check=crash]:has-text('TimeoutException')");
+
+        Task<string> VersionAsync() => _http.GetStringAsync(new Uri(_user.Home.Node("n1").Spec.AppHttp!, "version"), Cancellation);
+    }
+
+    private async Task RequireGuardsAsync()
+    {
+        var dashboard = _user.Home.Dashboard!.Http;
+        HttpRequestMessage[] requests =
+        [
+            new(HttpMethod.Get, new Uri(dashboard, "lab/nodes/n1/log")),
+            new(HttpMethod.Post, new Uri(dashboard, "lab/rebuild")),
+        ];
+        foreach (var request in requests)
+        {
+            request.Headers.Add("Origin", "http://other.example");
+            using var reply = await _http.SendAsync(request, Cancellation);
+            Assert.Equal(HttpStatusCode.Forbidden, reply.StatusCode);
+        }
+
+        using var unknown = await _http.GetAsync(new Uri(dashboard, "lab/nodes/dashboard/log"), Cancellation);
+        Assert.Equal(HttpStatusCode.NotFound, unknown.StatusCode);
     }
 
     /// <summary>A write needs two of the three replicas.</summary>
@@ -108,7 +175,7 @@ public sealed class ApplicationButtonsSpec : IAsyncDisposable
         await _page.UncheckAsync("#save-answers input");
         var saved = await SaveAsync(file);
         await _page.CloseAsync();
-        foreach (var userText in (string[])["key-in-query", "expected-cure", @"{\""servers\"":"])
+        foreach (var userText in (string[])["key-in-query", "expected-cure", "It was poisoned", @"{\""servers\"":"])
         {
             Assert.Contains(userText, whole, StringComparison.Ordinal);
             Assert.DoesNotContain(userText, saved, StringComparison.Ordinal);
@@ -120,6 +187,8 @@ public sealed class ApplicationButtonsSpec : IAsyncDisposable
         await _page.ClickAsync("#steps [data-kind=moved]:has-text('from n2') button");
         await ShowsAsync(".card[data-node=n2][data-state=dead]");
         await ShowsAsync("#answers [data-watched]:has-text('GET /servers')");
+        await _page.ClickAsync("#steps [data-kind=problem]:has-text('Restart loop') button");
+        await ShowsAsync("#problems [data-check=restarts]:has-text('InvalidOperationException')");
         await Browser.PictureAsync(_page, "app-saved");
     }
 

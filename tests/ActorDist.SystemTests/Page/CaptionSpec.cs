@@ -9,6 +9,8 @@ public sealed class CaptionSpec
     private const int CommandNotFound = 127;
 
     [Theory]
+    [InlineData("apppage.test.mjs")]
+    [InlineData("appwalk.test.mjs")]
     [InlineData("story.test.mjs")]
     [InlineData("storywalk.test.mjs")]
     [InlineData("truth.test.mjs")]
