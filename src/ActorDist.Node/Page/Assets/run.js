@@ -76,7 +76,8 @@ export class Run {
   replicasAt(time) { return this.replicaSets.findLast(({ at }) => at <= time)?.names ?? []; }
 
   /** Appends the frames, seconds and groups, and replaces the rest. @param {History} history */
-  take({ now, frames, seconds, steps, traffic, attempts = [], groups = [], code, replicaSets = [], press = null, troubles = [], rebuild = null }) {
+  take({ now, frames, seconds, steps, traffic, attempts = [], groups = [], code, replicaSets = [], press = null, ...application }) {
+    const { troubles = [], rebuild = null } = application;
     for (const frame of frames) this.history.add(frame);
     this.seconds = [...this.seconds, ...seconds].slice(-keptSeconds);
     this.groups = [...this.groups, ...groups].slice(-keptGroupFrames);

@@ -6,13 +6,14 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.LocalDashboard;
 
-/// <summary>Finds an application's processes that threw, or that ended before they had joined. A crash lasts until its node is up.</summary>
+/// <summary>Finds an application's processes that threw, or ended before they had joined. A crash lasts until its node is up.</summary>
 internal sealed class CrashWatch
 {
     private const int ReadLines = 2000;
     private const int MaxExceptionLength = 300;
 
     private readonly Dictionary<string, ProcessIdentity> _examined = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, ProcessIdentity?> _joined = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Trouble> _crashes = new(StringComparer.Ordinal);
 
     /// <summary>Returns the crashes that last.</summary>
@@ -22,14 +23,20 @@ internal sealed class CrashWatch
         {
             var state = frame.States.GetValueOrDefault(node.Name);
             if (state is "up")
+            {
+                _joined[node.Name] = node.Identity;
                 _crashes.Remove(node.Name);
+            }
+
             if (state is not "dead" || node.Identity is not { IsAlive: false } process)
                 continue;
             if (_examined.TryGetValue(node.Name, out var examined) && examined == process)
                 continue;
 
             _examined[node.Name] = process;
-            var wasStarting = before?.States.GetValueOrDefault(node.Name) is "starting";
+
+            // A node that was removed may look as if it were starting, because it lists no members.
+            var wasStarting = before?.States.GetValueOrDefault(node.Name) is "starting" && _joined.GetValueOrDefault(node.Name) != process;
             if (Examine(home, node, wasStarting) is { } crash)
                 _crashes[node.Name] = new Trouble($"crash {process}", crash);
         }
