@@ -61,7 +61,7 @@ function check(world, { fact, next, look, drawn }, used) {
 
   const isFailing = world.isSending && world.seconds.at(-1).acknowledged === 0;
   if (isFailing || world.lasting.length > 0) assert.equal(look, 'bad');
-  if (look === 'good') assert.equal(world.nodesIn('up').length, Object.keys(world.states).length);
+  if (look === 'good') assert.ok(world.isWhole);
   used.add(look);
 
   const placed = drawn.filter(shard => shard.look !== 'orphan').map(({ id, node }) => `${id} ${node}`);

@@ -10,7 +10,7 @@ import { describeCrash, isCrash, isViolation, troublesAt } from './troubles.js';
 /** @typedef {import('./troubles.js').Trouble} Trouble */
 
 /** @type {Record<string, string>} */
-const violations = { lost: 'An acknowledged write was lost', repeated: 'A write was applied twice', violated: 'The check is violated' };
+const violations = { lost: 'A write was lost', repeated: 'A write was repeated', violated: 'The check is violated' };
 /** With fewer, Akka's default split-brain resolver may down the survivor too. */
 const fewestForKill = 3;
 

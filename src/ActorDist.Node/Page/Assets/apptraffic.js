@@ -35,7 +35,7 @@ export class TrafficForm {
       h('button', { id: 'app-send', type: 'submit', class: next === 'Start traffic' && 'next', disabled: isWaiting },
         isIdle ? idleLabel : 'Stop traffic'),
       isIdle ? h('div', { id: 'app-fields' }, this.#fields(defaults)) : drawRunning(traffic),
-      h('p', { id: 'app-error', class: 'violated', role: 'alert' }, isIdle && this.#error),
+      h('p', { id: 'app-error', class: 'violated', role: 'alert' }, this.#error),
     ]);
     find('#app-traffic').onsubmit = event => {
       event.preventDefault();

@@ -1,4 +1,5 @@
 import { headlineOf } from './appcaption.js';
+import { isSettled } from './condition.js';
 import { flowAt } from './flow.js';
 import { byName } from './model.js';
 import { describeProblems, drawProblemList, drawSection } from './problems.js';
@@ -7,7 +8,7 @@ import { clockOf } from './rewind.js';
 import { isAbsent } from './ring.js';
 import { isViolation, troublesAt } from './troubles.js';
 
-// The banner of an application, live, rewound or saved. It is green only if every node is up and checked, and no request fails.
+// The banner of an application, live, rewound or saved. It is green only if the cluster is whole and checked, and no request fails.
 
 /** @typedef {import('./history.js').Frame} Frame */
 /** @typedef {import('./run.js').Run} Run */
@@ -17,7 +18,8 @@ import { isViolation, troublesAt } from './troubles.js';
  */
 
 /** @param {Run} run @param {Frame} now @param {number} time @returns {Health} */
-export function healthAt(run, { states, silent = [] }, time) {
+export function healthAt(run, now, time) {
+  const { states, silent = [] } = now;
   const troubles = troublesAt(run, time);
   const violation = troubles.find(isViolation);
   const problems = troubles.filter(trouble => !isViolation(trouble)).map(({ problem }) => problem);
@@ -26,7 +28,10 @@ export function healthAt(run, { states, silent = [] }, time) {
   const members = living.map(node => ({ node, isReachable: states[node] !== 'paused' && states[node] !== 'unreachable' }));
   const found = { ...describeProblems({ members, problems }, silent), problems };
   const flow = flowAt(run, time);
-  if (violation) return { ...found, look: 'bad', heading: headlineOf(violation), violation };
+  if (violation) {
+    const note = problems.length > 0 ? `Also ${found.heading}, listed below.` : '';
+    return { ...found, look: 'bad', heading: headlineOf(violation), note, violation };
+  }
   if (problems.length > 0) return found;
   if (flow.state === 'failing') return { ...found, look: 'bad', heading: flow.text };
   if (nodes.length > 0 && living.length === 0) return { ...found, look: 'bad', heading: 'No node is running' };
@@ -34,6 +39,7 @@ export function healthAt(run, { states, silent = [] }, time) {
 
   const missing = nodes.filter(node => states[node] !== 'up');
   if (missing.length > 0) return { ...found, look: 'unknown', heading: `Not up: ${missing.join(', ')}. The others report no problems` };
+  if (!isSettled(now)) return { ...found, look: 'unknown', heading: 'A link is cut or slow. The nodes report no problems' };
   return flow.state === 'waiting' ? { ...found, look: 'unknown', heading: flow.text } : found;
 }
 
