@@ -1,5 +1,6 @@
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
+using ActorDist.Lab.Launcher;
 using ActorDist.SystemTests.Launcher;
 using Microsoft.Playwright;
 using Xunit;
@@ -89,9 +90,11 @@ public sealed partial class OffScriptSpec
     {
         var home = _user.Home;
         var areAllRunning = home.Running.Count == home.Nodes.Count;
-        if (advice is not "Kill")
-            return advice is "Heal" ? areAllRunning : advice is "Repair" && !areAllRunning;
-        if (!areAllRunning)
+        if (advice is "Repair")
+            return !areAllRunning;
+        if (advice is "Heal")
+            return areAllRunning && (await ClusterHealth.ReadAsync(home, Cancellation)).HasCutLinks;
+        if (advice is not "Kill" || !areAllRunning)
             return false;
 
         using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });

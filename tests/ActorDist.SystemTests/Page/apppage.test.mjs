@@ -62,6 +62,11 @@ test('requests that are retried without end do not look like healthy traffic', (
   assert.equal(stateOf([[10, 0], [0, 10], [0, 20], [0, 30]]), 'failing');
 });
 
+test('new traffic is not judged by the seconds of the run before it', () => {
+  const traffic = { state: 'running', startedAt: new Date(1500).toISOString() };
+  assert.equal(flowAt({ seconds: [{ at: 1000, acknowledged: 10, waiting: 0 }], traffic, now: 2000 }, Infinity).state, 'starting');
+});
+
 test('an old failure gets its time and leaves the last answer in place, and a dead node has no watched value', () => {
   const answer = (node, status) => ({ node, route: 'GET /a', status, text: '7' });
   const answers = { lastSuccess: answer('n1', 200), lastFailure: answer('n2', 504), watched: [answer('n1', 200), answer('n2', 200)] };

@@ -19,7 +19,9 @@ export function flowAt({ seconds, traffic, now }, time) {
   if (state === 'auditing') return { state, text: 'The traffic has stopped, and its final check is running' };
   if (state === 'ended') return { state, text: describeVerdict(traffic) };
 
-  const samples = latestRun(seconds, Math.min(time, now));
+  // A run may begin right after the last one.
+  const startedAt = Date.parse(traffic?.startedAt ?? '');
+  const samples = latestRun(startedAt <= time ? seconds.filter(({ at }) => at > startedAt) : seconds, Math.min(time, now));
   if (samples.length === 0) return state ? { state: 'starting', text: 'The traffic is starting' } : { state: 'none', text: '' };
   if (state === 'ending') {
     return { state: 'auditing', text: `The traffic has stopped, and waits for ${countOf(samples[samples.length - 1].waiting, 'answer')}` };

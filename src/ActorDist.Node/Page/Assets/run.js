@@ -11,7 +11,7 @@ import { Histories } from './history.js';
  * @typedef {{ id: string, sentAt: string, answeredAt?: string, owner?: string, bypassedOwner?: boolean,
  *   attempts: { at: string, via: string, outcome: string }[] }} TrafficRequest
  */
-/** @typedef {{ state: string, rate: number, audit: Audit, requests: TrafficRequest[], answers?: Answers }} Traffic */
+/** @typedef {{ state: string, startedAt?: string, rate: number, audit: Audit, requests: TrafficRequest[], answers?: Answers }} Traffic */
 /** @typedef {import('./answers.js').Answers} Answers */
 /** @typedef {{ write: string | null, read: string | null, model: string | null, retry: boolean }} Check */
 /** @typedef {{ name: string, routes: string[], check: Check | null, addresses: Record<string, string> }} App */

@@ -57,7 +57,7 @@ export class Screen {
     const moment = run.at(time);
     const layer = this.tabs.current;
     const showsShards = layer === 'cluster';
-    const { fact, next, attempt } = run.application ? narrateApplication(run, withoutGoneShards(moment), time) : narrate(run, moment, time);
+    const { fact, next, attempt } = narrationOf(run, moment, time);
     document.body.classList.toggle('application', run.application !== '');
     if (run.application) drawBanner(run, moment, time);
     const suggested = showsShards && scene.offersButtons && this.#rewind.isLive ? next : undefined;
@@ -179,6 +179,13 @@ export class Screen {
     render(list, steps.length > 0 ? drawSteps(steps, time, history.start, show) : [h('li', { class: 'quiet' }, hint)]);
     showNewest(list);
   }
+}
+
+/** @param {import('./run.js').Run} run @param {Moment} moment @param {number} time @returns {import('./narration.js').Narration} */
+function narrationOf(run, moment, time) {
+  // Until the first frame, the page does not know which program the nodes run.
+  if (run.history.frames.length === 0) return { fact: 'Waiting for the first report' };
+  return run.application ? narrateApplication(run, withoutGoneShards(moment), time) : narrate(run, moment, time);
 }
 
 /** @param {string[]} regions @param {string} value @param {(region: string) => void} choose */

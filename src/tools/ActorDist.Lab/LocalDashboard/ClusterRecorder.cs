@@ -125,7 +125,9 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
             Shard = attempt.IsCutShort ? null : ShardOf(attempt.Id),
             Original = Originals.GetValueOrDefault(attempt.Id),
         }),
-        Traffic = _traffic is { } traffic ? new { traffic.State, traffic.Rate, traffic.Audit, traffic.Requests, traffic.Answers } : null,
+        Traffic = _traffic is { } traffic
+            ? new { traffic.State, traffic.StartedAt, traffic.Rate, traffic.Audit, traffic.Requests, traffic.Answers }
+            : null,
         Troubles = _troubles.All,
         Code = code,
         Rebuild = rebuild,
