@@ -52,6 +52,12 @@ test("a saved run has an exception's text only on request, and never that of a c
   assert.equal(saved('restarts', true), exception);
 });
 
+test('a saved run leaves out the log entry that a recurring failure quotes', () => {
+  const message = 'A failure has recurred 9 times. Shop logs: secret. Last exception: IOException: secret.';
+  const { firstMessage, problem } = savedTrouble(troubleOf(problemOf('failures', 'n1', message)), false);
+  assert.deepEqual([firstMessage, problem.message], Array(2).fill('A failure has recurred 9 times.'));
+});
+
 test('requests that are retried without end do not look like healthy traffic', () => {
   const stateOf = samples => {
     const seconds = samples.map(([acknowledged, waiting], i) => ({ at: 1000 * i, acknowledged, waiting, failed: 0, wrong: 0 }));

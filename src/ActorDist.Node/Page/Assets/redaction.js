@@ -41,5 +41,13 @@ export function withoutUserText(record) {
  */
 export function savedTrouble(trouble, keepsUserText) {
   if (keepsUserText && !isCrash(trouble)) return trouble;
-  return { ...trouble, problem: { ...trouble.problem, exception: typeOf(trouble.problem.exception) || null } };
+
+  const { problem, firstMessage } = trouble;
+  // After its count, a recurring failure quotes the application's log entry.
+  const withoutQuote = (/** @type {string} */ message) => (problem.check === 'failures' ? message.replace(/\. .*/s, '.') : message);
+  return {
+    ...trouble,
+    firstMessage: withoutQuote(firstMessage),
+    problem: { ...problem, message: withoutQuote(problem.message), exception: typeOf(problem.exception) || null },
+  };
 }
