@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using ActorDist.Agent.Actors;
 using ActorDist.Dashboard.Page;
 using ActorDist.Faults;
 using ActorDist.Faults.Links;
@@ -28,6 +29,12 @@ internal sealed class AgentRoutes(AppAgent agent)
 
     private async Task<Answer> AnswerAsync(HttpContext http)
     {
+        if (ActorRoutes.Serves(http.Request))
+        {
+            var (body, status) = await agent.Actors.AnswerAsync(http);
+            return new Answer(body, status);
+        }
+
         var route = $"{http.Request.Method} {http.Request.Path}";
         return route switch
         {

@@ -1,5 +1,7 @@
 using System.Text.Json;
+using ActorDist.Agent.Actors;
 using ActorDist.Agent.AkkaBindings;
+using ActorDist.Agent.Tapping;
 using ActorDist.Dashboard;
 using ActorDist.Faults;
 using ActorDist.Faults.Tested;
@@ -43,6 +45,8 @@ internal sealed class AppAgent
 
     public TestedIdentity Identity { get; }
 
+    public ActorRoutes Actors { get; } = new();
+
     /// <summary>Null until the actor system has started.</summary>
     public AgentView? View => _view;
 
@@ -69,6 +73,7 @@ internal sealed class AppAgent
           public-port = {{Peers.Self.Port}}
         }
         {{TestedTransport.Hocon}}
+        {{LabHocon.Marker}} = on
 
         # The nodes start together, so the first attempt to join is often too early.
         akka.cluster.seed-node-timeout = 1s
@@ -86,11 +91,13 @@ internal sealed class AppAgent
 
         var agent = new AppAgent(settings);
         Current = agent;
-        LaunchedNode.Current = new LaunchedNode(agent.Peers.Find) { Palettes = [new LinkPalette(settings.Home)] };
+        LaunchedNode.Current = new LaunchedNode(agent.Peers.Find) { Palettes = [new LinkPalette(settings.Home), new AppPalette()] };
+        MessageHooks.Install();
+        LabHocon.Install();
         TestedIdentity.Starting[agent.Peers.Self.Port] = agent.Identity;
         var extension = $"akka.extensions = [\"{typeof(AgentExtension).FullName}, {typeof(AgentExtension).Assembly.GetName().Name}\"]";
         Environment.SetEnvironmentVariable(AgentSettings.HoconVariable, $"{agent.HoconWith([])}\n{extension}");
-        HostInterceptor.Install(agent.Configure, new KestrelEndpoints(agent.Peers.Self, settings.ChosenUrls));
+        HostInterceptor.Install(agent.Configure, new KestrelEndpoints(agent.Peers.Self, settings.ChosenUrls), agent.Actors.Picker);
         new AgentServer(new AgentRoutes(agent).ServeAsync).StartAsync(agent.Peers.Self.HttpPort).GetAwaiter().GetResult();
     }
 
@@ -104,6 +111,7 @@ internal sealed class AppAgent
             ClusterDashboard.Start(system, new ClusterDashboardOptions());
         _shutdown.Watch(system, hasHost: _host is not null);
         system.ActorOf(MemberEventRecorder.Props(Events), "actordist-events");
+        Actors.Attach(system);
         _view = new AgentView(system, Identity.Faults);
 
         var cluster = AkkaCluster.Get(system);

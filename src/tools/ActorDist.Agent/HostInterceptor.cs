@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Akka.Hosting;
+using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -9,11 +10,13 @@ namespace ActorDist.Agent;
 /// Adds a last step to an application's settings and to its <c>AddAkka</c> call. It uses the event through which ASP.NET Core's test host
 /// also changes the services of a program.
 /// </summary>
-internal sealed class HostInterceptor(Action<AkkaConfigurationBuilder, IServiceProvider> configure, KestrelEndpoints endpoints)
+internal sealed class HostInterceptor(
+    Action<AkkaConfigurationBuilder, IServiceProvider> configure, KestrelEndpoints endpoints, IStartupFilter requests)
     : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>
 {
-    public static void Install(Action<AkkaConfigurationBuilder, IServiceProvider> configure, KestrelEndpoints endpoints) =>
-        DiagnosticListener.AllListeners.Subscribe(new HostInterceptor(configure, endpoints));
+    public static void Install(
+        Action<AkkaConfigurationBuilder, IServiceProvider> configure, KestrelEndpoints endpoints, IStartupFilter requests) =>
+        DiagnosticListener.AllListeners.Subscribe(new HostInterceptor(configure, endpoints, requests));
 
     public void OnNext(DiagnosticListener value)
     {
@@ -27,6 +30,7 @@ internal sealed class HostInterceptor(Action<AkkaConfigurationBuilder, IServiceP
         {
             host.ConfigureAppConfiguration((_, settings) => endpoints.Move(settings));
             host.ConfigureServices((_, services) => Intercept(services));
+            host.ConfigureServices((_, services) => services.Insert(0, ServiceDescriptor.Singleton(requests)));
         }
     }
 

@@ -34,7 +34,7 @@ internal static partial class ProgramSurfaces
     public static IEnumerable<CommandPalette> Palettes() => PackedProject.All
         .Where(project => project.HasAssembly)
         .SelectMany(project => Assembly.Load(project.AssemblyName).GetTypes())
-        .Where(type => type.IsSubclassOf(typeof(CommandPaletteHandler)) && !type.IsNested && type != typeof(LinkPalette))
+        .Where(type => type.IsSubclassOf(typeof(CommandPaletteHandler)) && !type.IsNested && type.Assembly != typeof(LinkPalette).Assembly)
         .Select(type => (CommandPalette)type.GetProperty("Definition")!.GetValue(null)!);
 
     public static Surface Pbm()

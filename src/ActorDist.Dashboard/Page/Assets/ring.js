@@ -75,7 +75,8 @@ export const describeShard = ({ id, node, look, from }) =>
   `Shard ${id}: ${look === 'moved' ? `moved from ${from} to` : look === 'running' ? 'on' : `${shardLooks[look]}, last on`} ${node}`;
 
 /** @param {Layout} layout @param {Card} card @param {boolean} isSelected @param {(node: string) => void} [select] */
-function drawCard({ places, width, height }, { name, state, label = name, remark = '', tint = -1, content = [] }, isSelected, select) {
+export function drawCard({ places, width, height }, card, isSelected, select) {
+  const { name, state, label = name, remark = '', tint = -1, content = [] } = card;
   const { x, y } = places.get(name) ?? { x: 0, y: 0 };
   const button = select && {
     tabindex: 0, role: 'button', 'aria-pressed': String(isSelected), onclick: () => select(name),

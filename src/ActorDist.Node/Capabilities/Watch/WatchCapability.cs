@@ -2,14 +2,16 @@ using System.Globalization;
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Events;
 using ActorDist.Management.Overview.Gossip;
+using ActorDist.Node.Actors;
 using ActorDist.Node.Capabilities.Crdts;
 using ActorDist.Node.Http;
 using ActorDist.Node.Http.Bodies;
 using ActorDist.Node.Http.Description;
+using Akka.Actor;
 
 namespace ActorDist.Node.Capabilities.Watch;
 
-/// <summary>Serves the dashboard's Membership and Key layers and its timeline. It does no work between requests.</summary>
+/// <summary>Serves the dashboard's Membership, Key and Actors layers and its timeline. It does no work between requests.</summary>
 internal sealed class WatchCapability : Capability
 {
     private const int MaxNameLength = 255;
@@ -48,6 +50,17 @@ internal sealed class WatchCapability : Capability
         {
             Refusals = [404, 409],
         });
+        Map<ActorSystem, NodeActors>(
+            routes,
+            "/cluster/actors",
+            (_, system) => Task.FromResult(ActorCensus.Take((ExtendedActorSystem)system)),
+            new RouteDescription("cluster", "Counts this node's actors and their waiting messages by type, and its entities by shard."));
+        Map<ActorSystem, EntityList>(routes, "/cluster/actors/entities", ReadEntitiesAsync, new RouteDescription(
+            "cluster",
+            $"Lists up to {LocalEntities.MaxListed} of the entities that run on this node. It starts none.",
+            RouteInput.Query("region", "Only this entity type."),
+            RouteInput.Query("shard", "Only this shard."),
+            RouteInput.Query("id", "Only this entity.")));
     }
 
     private static void Map<TService, TBody>(
@@ -60,6 +73,9 @@ internal sealed class WatchCapability : Capability
         Task ServeAsync(HttpContext http, TService service) =>
             CrdtRefusals.AnsweredAsync(async () => await NodeJson.WriteAsync(http, StatusCodes.Status200OK, await read(http, service)));
     }
+
+    private static Task<EntityList> ReadEntitiesAsync(HttpContext http, ActorSystem system) =>
+        Task.FromResult(new LocalEntities(system).Find(http.Request.Query["region"], http.Request.Query["shard"], http.Request.Query["id"]));
 
     private static Task<WatchJson.CopyBody> ReadCopyAsync(HttpContext http, LocalCopies copies) =>
         copies.ReadAsync($"{http.Request.Query["type"]}", $"{http.Request.Query["key"]}", http.RequestAborted);

@@ -1,3 +1,4 @@
+import { ActorLayer } from './actors.js';
 import { ApplicationView } from './application.js';
 import { Faults } from './faults.js';
 import { Follower } from './follow.js';
@@ -32,7 +33,7 @@ export class ClusterView {
   constructor(source, connection) {
     this.#source = source;
     this.#connection = connection;
-    this.#screen = new Screen(source, this.#rewind);
+    this.#screen = new Screen(source, this.#rewind, { actors: 'Actors' });
     this.#layers = this.#createLayers();
     this.#scaling = new ScalingButtons(source, () => this.#rewind.go(Infinity));
     this.#faults = new Faults(source, connection, () => this.#rewind.go(Infinity));
@@ -82,15 +83,15 @@ export class ClusterView {
       if (write) source.writes = [...source.writes, write].slice(-keptWrites);
       this.#rewind.go(Infinity);
     });
-    return { scene: model.scene, gossip, key };
+    return { scene: model.scene, gossip, key, actors: new ActorLayer(source, this.#connection, this.#select) };
   }
 
   #pollLayer() {
     // The first overview only names the cluster. New layers would discard what the user has already typed.
     this.#layers.scene ??= this.#source.model.scene;
     if (this.#source.model.scene !== this.#layers.scene) this.#layers = this.#createLayers();
-    const { gossip, key } = this.#layers;
-    ({ membership: gossip, key })[this.#screen.tabs.current]?.poll(this.#running);
+    const { gossip, key, actors } = this.#layers;
+    ({ membership: gossip, key, actors })[this.#screen.tabs.current]?.poll(this.#running);
   }
 
   /** The nodes keep their recent views, so the file has the Membership layer even if it was never opened. */

@@ -18,6 +18,7 @@ import { drawSteps, isRepair, mergeSteps } from './steps.js';
  * @typedef {object} Scene What the live page or a saved run adds to the run.
  * @property {import('./gossip.js').GossipRecord} gossip
  * @property {{ times: number[], draw: import('./key.js').KeyLayer['draw'] }} key
+ * @property {Pick<import('./actors.js').ActorLayer, 'draw'>} [actors] only the live page has this layer
  * @property {string} selected
  * @property {(node: string) => void} select
  * @property {boolean} [selectsShards] whether selecting a node has an effect in the Shards layer
@@ -32,14 +33,15 @@ const samplingLag = 3000;
 
 /** The first screen: the cluster, a group's servers and the timeline at one moment of a live or saved run. */
 export class Screen {
-  tabs = new LayerTabs({ cluster: 'Shards', membership: 'Membership', key: 'Key' });
+  tabs;
   #run;
   #rewind;
   /** The inputs of the drawing, which is slow to repeat for a large cluster. @type {unknown[]} */
   #drawn = [];
 
-  /** @param {import('./run.js').Run} run @param {import('./rewind.js').Rewind} rewind */
-  constructor(run, rewind) {
+  /** @param {import('./run.js').Run} run @param {import('./rewind.js').Rewind} rewind @param {Record<string, string>} liveTabs */
+  constructor(run, rewind, liveTabs = {}) {
+    this.tabs = new LayerTabs({ cluster: 'Shards', membership: 'Membership', key: 'Key', ...liveTabs });
     this.#run = run;
     this.#rewind = rewind;
   }
@@ -66,6 +68,7 @@ export class Screen {
     find('#layer-caption').hidden = !find('#caption').hidden;
     find('#layer-panel').hidden = showsShards;
     if (showsShards) this.#drawShards(scene, moment, time, attempt);
+    else if (layer === 'actors' && scene.actors) this.#drawActors(scene.actors.draw(scene.selected, this.#rewind.isLive));
     else this.#drawLayer(scene, moment, time);
     this.#drawSteps(time);
 
@@ -144,6 +147,15 @@ export class Screen {
     render(find('#layer-caption'), caption);
     render(find('#layer-panel'), panel);
     if (!isKey) showNewest(find('#gossip'));
+  }
+
+  /** @param {ReturnType<import('./actors.js').ActorLayer['draw']>} picture */
+  #drawActors({ drawing, legend, caption, panel }) {
+    this.#drawn = [];
+    render(find('#ring'), [drawing]);
+    render(find('#legend'), [legend]);
+    render(find('#layer-caption'), caption);
+    render(find('#layer-panel'), panel);
   }
 
   /** @param {number} time */

@@ -23,7 +23,8 @@ internal sealed record AgentSettings(string Home, string Node, IReadOnlyList<str
     public const string FoundLine = "ActorDist found the actor system";
 
     public const string SetupAdvice =
-        "No actor system has taken the launcher's settings. Without Akka.Hosting, add before ActorSystem.Create: "
+        "No actor system has taken the launcher's settings. It must use Akka.Cluster. "
+        + "With stock Akka and without Akka.Hosting, add before ActorSystem.Create: "
         + $"config = ConfigurationFactory.ParseString(Environment.GetEnvironmentVariable(\"{HoconVariable}\") ?? \"\")"
         + ".WithFallback(config);";
 }

@@ -16,6 +16,9 @@ internal sealed record AppSpec(
     /// <summary>The launch profile that the user chose, or null for each project's first.</summary>
     public string? LaunchProfile { get; init; }
 
+    /// <summary>Whether the user has declined the rewriting of Akka.</summary>
+    public bool KeepsStockAkka { get; init; }
+
     /// <summary>The last builds that all nodes ran before <see cref="Builds"/>, or null.</summary>
     public IReadOnlyList<AppBuild>? Previous { get; init; }
 

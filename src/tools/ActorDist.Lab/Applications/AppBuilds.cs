@@ -66,7 +66,7 @@ internal static class AppBuilds
             spec = AppPorts.Assign(spec);
             RequireValidLaunch(home, spec);
             var taken = app.Builds.DistinctBy(build => build.Project, StringComparer.Ordinal)
-                .ToDictionary(build => build.Project, snapshots.Take, StringComparer.Ordinal);
+                .ToDictionary(build => build.Project, build => snapshots.Take(build, app.KeepsStockAkka), StringComparer.Ordinal);
             spec = spec with { App = app with { Builds = [.. app.Builds.Select(build => taken[build.Project])] } };
         }
 

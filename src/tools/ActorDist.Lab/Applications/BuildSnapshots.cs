@@ -1,6 +1,7 @@
 using System.Text.Json;
 using ActorDist.Harness.Applications;
 using ActorDist.Harness.Processes;
+using ActorDist.Lab.Rewriting;
 using ActorDist.Management.Files;
 
 namespace ActorDist.Lab.Applications;
@@ -29,13 +30,14 @@ internal sealed class BuildSnapshots(ClusterHome home)
     }
 
     /// <summary>Copies a fresh build, and returns it with the paths of the copy.</summary>
-    public AppBuild Take(AppBuild build)
+    public AppBuild Take(AppBuild build, bool keepsStockAkka)
     {
         var program = FileTree.Of(build.Folder);
         var content = FileTree.OfProject(build.Content!);
         content.Remove(AppFile.Name);
         var stamps = program.Concat(content).Select(entry => $"{entry.Key} {FileTree.StampOf(entry.Value.FullName)}");
-        var folder = Path.Combine(_root, $"snapshot-{BuildInputs.HashOf(stamps.Append(JsonSerializer.Serialize(build)))}");
+        var akka = keepsStockAkka ? "stock" : HookClass.Name;
+        var folder = Path.Combine(_root, $"snapshot-{BuildInputs.HashOf([.. stamps, JsonSerializer.Serialize(build), akka])}");
 
         // The list of inputs is written last, so a snapshot without it was interrupted.
         var inputs = Path.Combine(folder, InputsFile);
@@ -43,6 +45,7 @@ internal sealed class BuildSnapshots(ClusterHome home)
         {
             PrivatePath.CreateFolder(_root);
             Copy(program, Path.Combine(folder, "program"));
+            SnapshotAkka.Prepare(Path.Combine(folder, "program"), keepsStockAkka);
             Copy(content, Path.Combine(folder, "content"));
         }
 

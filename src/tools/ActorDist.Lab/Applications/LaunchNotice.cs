@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Text.Json.Nodes;
 using ActorDist.Harness.Applications;
 using ActorDist.Harness.Processes;
+using ActorDist.Lab.Rewriting;
 
 namespace ActorDist.Lab.Applications;
 
@@ -28,6 +29,8 @@ internal static class LaunchNotice
             yield return "  The lab chooses the ports and the seeds, and can inject faults into Akka's transport.";
             var data = new AppFolders(Path.Combine(home.Folder, node.Name)).Data;
             yield return $"  Each node works in its own copy of the project's folder, such as {data}.";
+            if (SnapshotAkka.NoticeOf(build.Folder) is { } akka)
+                yield return $"  {akka}";
             var framework = FrameworkOf(build);
             if (!string.Equals(framework, $"net{Environment.Version.Major}.0", StringComparison.Ordinal))
                 yield return $"  It was built for {framework}, and runs on .NET {Environment.Version.Major}.";

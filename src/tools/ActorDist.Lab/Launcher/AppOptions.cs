@@ -37,7 +37,12 @@ internal sealed class AppOptions
         HelpName = "NAME",
     };
 
-    public IReadOnlyList<Option> All => [_projects, _launchProfile, _arguments, _variables, _roles];
+    private readonly Option<bool> _stockAkka = new("--stock-akka")
+    {
+        Description = "Do not rewrite the lab's copy of Akka. The application's messages are then not counted or followed.",
+    };
+
+    public IReadOnlyList<Option> All => [_projects, _launchProfile, _arguments, _variables, _roles, _stockAkka];
 
     public bool IsTyped(ParseResult parsed) => parsed.GetRequiredValue(_projects).Length > 0;
 
@@ -70,6 +75,7 @@ internal sealed class AppOptions
         return new AppSpec(builds, parsed.GetRequiredValue(_arguments), variables, roles)
         {
             LaunchProfile = parsed.GetValue(_launchProfile),
+            KeepsStockAkka = parsed.GetValue(_stockAkka),
         };
     }
 
@@ -93,6 +99,7 @@ internal sealed class AppOptions
     public (Option Option, bool IsInEffect)[] Compare(ParseResult parsed, AppSpec? kept) =>
     [
         (_launchProfile, string.Equals(parsed.GetValue(_launchProfile), kept?.LaunchProfile, StringComparison.Ordinal)),
+        (_stockAkka, parsed.GetValue(_stockAkka) == kept?.KeepsStockAkka),
         (_arguments, parsed.GetRequiredValue(_arguments).SequenceEqual(kept?.Arguments ?? [], StringComparer.Ordinal)),
         (_variables, !parsed.GetRequiredValue(_variables).Except(kept?.Variables ?? [], StringComparer.Ordinal).Any()),
         (_roles, !parsed.GetRequiredValue(_roles).Except(kept?.Roles ?? [], StringComparer.Ordinal).Any()),

@@ -22,6 +22,7 @@ internal static class ClusterCommand
         UpCommand.Create(),
         StatusCommand.Create(),
         TrafficCommand.Create(),
+        FollowCommand.Create(),
         KillCommand.Create(),
         NodeVerbs.Stop(),
         StartCommand.Create(),

@@ -25,6 +25,7 @@ internal static class AppRoutes
     {
         app.MapGet("/alive", http => JsonAnswer.WriteAsync(http, new { Alive = true }));
         app.MapGet("/events", http => KeepAliveAsync(http, app.Lifetime.ApplicationStopping));
+        app.MapPost("/lab/follow", http => FollowRoute.ServeAsync(http, new ClusterHome(recorder.Scene.Home.Folder)));
         app.MapGet("/v1/faults", http => ListFaultsAsync(http, recorder.Scene.Home));
         app.MapPost("/v1/faults", http => AnswerAsync(http, async () =>
         {
