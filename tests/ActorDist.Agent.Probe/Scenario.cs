@@ -59,7 +59,8 @@ internal static class Scenario
         return JsonSerializer.Serialize(result, JsonSerializerOptions.Web);
     }
 
-    private static Task OrderAsync(ActorSystem node, int n) => ClusterSharding.Get(node).ShardRegion("cart").Ask<Done>(new Order(n), Timeout);
+    private static Task OrderAsync(ActorSystem node, int n) =>
+        ClusterSharding.Get(node).ShardRegion("cart").Ask<Done>(new Order(n), Timeout);
 
     private static async Task CauseMishapsAsync(ActorSelection tax, ActorSystem node, string seed)
     {
@@ -105,7 +106,8 @@ internal static class Scenario
         system.ActorOf(Props.Create<Tax>(), "tax");
         system.ActorOf(Props.Create<Pricer>($"{seed}/user/tax").WithRouter(new RoundRobinPool(3)), "pricers");
         var extractor = HashCodeMessageExtractor.Create(10, message => message is Order order ? $"cart/{order.N / 2 % Carts}" : null);
-        await ClusterSharding.Get(system).StartAsync("cart", id => Props.Create<Cart>(id), ClusterShardingSettings.Create(system), extractor);
+        var settings = ClusterShardingSettings.Create(system);
+        await ClusterSharding.Get(system).StartAsync("cart", id => Props.Create<Cart>(id), settings, extractor);
         return system;
     }
 }

@@ -25,11 +25,26 @@ public sealed record Late(int N);
 
 public sealed record Huge(int N, string Text);
 
-public sealed record Strange(int N);
-
 public sealed record Poison(int N);
 
 public sealed record Spin(int Left);
+
+/// <summary>A class with collections, and with a field whose own text hides a secret.</summary>
+public sealed class Strange(int n)
+{
+    public int N => n;
+
+    public IReadOnlyList<Late> Items { get; } = new List<Late> { new(n) };
+
+    public Dictionary<string, int> Prices { get; } = new(StringComparer.Ordinal) { ["tea"] = 3 };
+
+    public Card Card { get; } = new("4111");
+}
+
+public sealed record Card(string Number)
+{
+    public override string ToString() => "a card";
+}
 
 /// <summary>A sharded, persistent entity that handles one order at a time, and stashes the others.</summary>
 public sealed class Cart : ReceivePersistentActor, IWithTimers

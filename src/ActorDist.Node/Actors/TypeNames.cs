@@ -3,7 +3,7 @@ using Akka.Routing;
 
 namespace ActorDist.Node.Actors;
 
-/// <summary>Names the types of actors and messages, and tells the application's from the rest. The lab's agent shares this folder.</summary>
+/// <summary>Names the types of actors and messages, and tells the application's from the rest. The agent shares this folder.</summary>
 internal static class TypeNames
 {
     /// <summary>Akka's actors send strings and numbers too, so a type of .NET says nothing about its sender.</summary>

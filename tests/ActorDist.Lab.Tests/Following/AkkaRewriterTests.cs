@@ -57,7 +57,8 @@ public sealed class AkkaRewriterTests : IDisposable
         Assert.Equal("cached", File.ReadAllText(Path.Combine(second, "Akka.dll")));
     }
 
-    private static List<byte[]> BytesIn(string folder) => [.. Directory.GetFiles(folder).Order(StringComparer.Ordinal).Select(File.ReadAllBytes)];
+    private static List<byte[]> BytesIn(string folder) =>
+        [.. Directory.GetFiles(folder).Order(StringComparer.Ordinal).Select(File.ReadAllBytes)];
 
     private string CopyOfAkka(string name)
     {

@@ -15,7 +15,7 @@ public sealed partial class RewrittenAkkaSpec
 {
     private const int Orders = 400;
 
-    /// <summary>The way of an order through Ask, sharding, a router, await, Forward, PipeTo, the journal, DistributedData and a timer.</summary>
+    /// <summary>An order passes Ask, sharding, a router, await, Forward, PipeTo, the journal, DistributedData and a timer.</summary>
     private static readonly string[] Way =
     [
         "request", "Order ShardRegion", "Order Shard", "Order Cart", "Quote Pricer", "Quote Tax", "Quote Rates", "Priced Cart",
@@ -106,6 +106,14 @@ public sealed partial class RewrittenAkkaSpec
 
         Assert.Equal(NodeTrace.MaxHops, trace.Rows.Count(row => row.Message is "Spin"));
         Assert.Contains("The record of n1 ends early", Assert.Single(trace.Gaps), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Contents_list_properties_and_items_unless_a_type_has_its_own_text()
+    {
+        var row = Assert.Single((await RunOf(isOldest: false)).Trace(1001).Rows, row => row.Message is "Strange");
+
+        Assert.Equal("Strange { N = 1001, Items = [Late { N = 1001 }], Prices = [tea: 3], Card = a card }", row.Contents);
     }
 
     [Fact]

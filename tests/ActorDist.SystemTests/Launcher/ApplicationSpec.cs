@@ -50,10 +50,13 @@ public sealed class ApplicationSpec : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_console_program_without_Akka_Hosting_needs_one_line()
+    public async Task A_console_program_without_Akka_Hosting_needs_one_line_only_with_stock_Akka()
     {
         using var app = SampleApplication.Worker(FreePorts.Next());
-        await FailsAsync($"cluster.sh up 2 --free-ports --app {app.Folder} --env IGNORES_LAB=1", "add before ActorSystem.Create");
+        var withoutLine = $"cluster.sh up 2 --free-ports --app {app.Folder} --env IGNORES_LAB=1";
+        await FailsAsync($"{withoutLine} --stock-akka", "add before ActorSystem.Create");
+        await _user.TypeAsync(withoutLine);
+        await _user.TypeAsync("cluster.sh down");
 
         var options = "--arg {name}:{port} --env COLOUR=red{number} --set worker.greeting=hello-{name} --role n2=crawler,indexer";
         options += " --env PBM_SECRET=own-token";

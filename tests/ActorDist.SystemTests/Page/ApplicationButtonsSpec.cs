@@ -40,6 +40,7 @@ public sealed class ApplicationButtonsSpec : IAsyncDisposable
         await ShowsAsync("#answers [data-watched]:has-text('GET /servers')");
         await ShowsAsync("#application h3:has-text('request: 30 shards')");
         await ShowsAsync("#app-singletons tr:has-text('requestCoordinator'):has-text('n1')");
+        await FollowRequestAsync();
         await BreakProcessesAsync();
         await _page.ClickAsync("#app-send");
         await ShowsAsync("#app-send:enabled:text('Start traffic')");
@@ -78,6 +79,35 @@ public sealed class ApplicationButtonsSpec : IAsyncDisposable
         Assert.True(await WriteAsync("n2"));
         Assert.True(clock.Elapsed >= TimeSpan.FromMilliseconds(400), $"A round trip over slow links took only {clock.Elapsed}.");
         await _user.TypeAsync("pbm fault heal");
+    }
+
+    /// <summary>Uses the Actors layer while the traffic runs.</summary>
+    private async Task FollowRequestAsync()
+    {
+        await _page.ClickAsync("#layers :text-is('Actors')");
+        await ShowsAsync(".card[data-node=n1] .row[data-type=RequestEntity]");
+        await ShowsAsync(".flow[data-way=out] text:text('Load, Store')");
+        Assert.Equal(0, await _page.Locator(".row[data-type=Shard]").CountAsync());
+        await _page.CheckAsync("#show-akka");
+        await ShowsAsync(".card[data-node=n1] .row[data-type=Shard]");
+        await _page.UncheckAsync("#show-akka");
+
+        await _page.FillAsync("#follow-route", "PUT /requests/followed?servers=0");
+        await _page.ClickAsync("#follow-send");
+        await ShowsAsync("#request-trace text:has-text('Scaled: RequestEntity')");
+        Assert.Equal(0, await _page.Locator("#message-contents").CountAsync());
+        await _page.FillAsync("#entity-id", "followed");
+        await _page.PressAsync("#entity-id", "Enter");
+        await ShowsAsync("#entity-result:has-text('followed runs on n')");
+        Assert.Contains("| followed |", await _user.TypeAsync("pbm --all app entities -e followed"), StringComparison.Ordinal);
+        Assert.Contains("Shard | ScaleUp | RequestEntity", await _user.TypeAsync("pbm app messages"), StringComparison.Ordinal);
+        Assert.Contains("{ Id = ", await _user.TypeAsync("cluster.sh follow --next PUT --contents"), StringComparison.Ordinal);
+        await Browser.PictureAsync(_page, "app-actors");
+        Assert.Empty(await Browser.AccessibilityFaultsAsync(_page, Cancellation));
+
+        // The search has selected the entity's node.
+        await _page.SelectOptionAsync("#fault-node", "n2");
+        await _page.ClickAsync("#layers :text-is('Shards')");
     }
 
     private async Task BreakProcessesAsync()

@@ -46,6 +46,11 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
         await Browser.ShowsAsync(page, "every shard has an owner", $"() => {Owned} === {Shards} && {Unowned} === 0");
         await page.ClickAsync("#layers :text-is('Membership')");
         await Browser.ShowsAsync(page, "every node's view is drawn", "() => document.querySelectorAll('#ring .member').length === 25");
+        await page.ClickAsync("#layers :text-is('Actors')");
+        await page.ClickAsync("#entities .shards button >> nth=0");
+        await Browser.ShowsAsync(page, "a shard's entities are listed", "() => document.querySelector('#entity-result li') !== null");
+        await Browser.ShowsAsync(
+            page, "every node has entities", "() => document.querySelectorAll('.row[data-type=ScalingRequestActor]').length === 5");
         await page.ClickAsync("#layers :text-is('Shards')");
         await page.Locator("#ring .shard").First.WaitForAsync();
         Assert.Equal(Shards, await page.Locator("#ring .shard").CountAsync());

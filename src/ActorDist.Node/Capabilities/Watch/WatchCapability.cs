@@ -74,8 +74,11 @@ internal sealed class WatchCapability : Capability
             CrdtRefusals.AnsweredAsync(async () => await NodeJson.WriteAsync(http, StatusCodes.Status200OK, await read(http, service)));
     }
 
-    private static Task<EntityList> ReadEntitiesAsync(HttpContext http, ActorSystem system) =>
-        Task.FromResult(new LocalEntities(system).Find(http.Request.Query["region"], http.Request.Query["shard"], http.Request.Query["id"]));
+    private static Task<EntityList> ReadEntitiesAsync(HttpContext http, ActorSystem system)
+    {
+        var query = http.Request.Query;
+        return Task.FromResult(new LocalEntities(system).Find(query["region"], query["shard"], query["id"]));
+    }
 
     private static Task<WatchJson.CopyBody> ReadCopyAsync(HttpContext http, LocalCopies copies) =>
         copies.ReadAsync($"{http.Request.Query["type"]}", $"{http.Request.Query["key"]}", http.RequestAborted);

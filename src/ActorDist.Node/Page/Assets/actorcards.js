@@ -19,7 +19,7 @@ const rowHeight = 24;
 const labelHeight = 18;
 const tipHeight = 9;
 const labelWidth = 145;
-const fanWidth = 70;
+const fanWidth = 100;
 const laneWidth = 9;
 const gap = 18;
 /** @type {['count' | 'perSecond' | 'mailbox' | 'restarts', string, number][]} */
@@ -113,7 +113,10 @@ function routeArrows(main, boxes, arrows) {
   ];
 }
 
-/** A short arrow takes an inner lane, and arrows that do not overlap share one. @param {{ arrow: Arrow, from: number, to: number }[]} ends */
+/**
+ * A short arrow takes an inner lane, and arrows that do not overlap share one.
+ * @param {{ arrow: Arrow, from: number, to: number }[]} ends
+ */
 function routeWithin(ends) {
   /** @type {{ low: number, high: number, lane: number }[]} */
   const taken = [];
@@ -157,7 +160,14 @@ function drawArrow({ arrow, path, label }) {
   return h('g', { class: 'flow', 'data-way': way, 'data-idle': perSecond === 0 && 'true', 'data-lost': to === deadLetterRow && 'true' },
     h('title', {}, `${from} to ${to}${where}: ${messages.join(', ')}. ${compact.format(perSecond)} per second, ${count} so far.`),
     h('path', { d: path, 'stroke-width': thickness }),
-    h('text', { x: label.x, y: label.y, style: `text-anchor: ${label.anchor}` }, shorten(messages.join(', '), 19)));
+    h('text', { x: label.x, y: label.y, style: `text-anchor: ${label.anchor}` }, labelOf(messages)));
+}
+
+/** As many names as fit, and the number of the others. @param {string[]} messages */
+function labelOf(messages) {
+  const fitting = messages.filter((_, index) => index === 0 || messages.slice(0, index + 1).join(', ').length <= 15);
+  const rest = messages.length > fitting.length ? ` +${messages.length - fitting.length}` : '';
+  return shorten(fitting.join(', '), 18 - rest.length) + rest;
 }
 
 /** @param {Box} box @param {boolean} isMain @param {string} narrowed @param {Clicks} clicks */

@@ -53,18 +53,23 @@ export class ActorLayer {
 
   /** @param {string} selected @param {boolean} isLive */
   draw(selected, isLive) {
-    const { states } = this.#source.history.last;
+    const { states, links } = this.#source.history.last;
     const all = Object.keys(states).filter(name => states[name] !== 'gone');
     const names = nodesToAsk(all, [selected]).sort(byName);
-    this.#node = names.includes(selected) ? selected : names[0] ?? '';
+    const node = names.includes(selected) ? selected : names[0] ?? '';
+    // The new node may lack the row whose click would show all arrows again.
+    if (node !== this.#node) this.#type = '';
+    this.#node = node;
+    const cutOff = names.filter(name => [links[`${node}>${name}`], links[`${name}>${node}`]].includes('cut'));
     const members = names.map(name => this.#memberOf(name, states[name]));
     const reports = new Map(members.flatMap(({ name, report }) => (report ? [[name, report]] : [])));
-    const focus = { node: this.#node, showsAkka: this.#showsAkka, type: this.#type };
+    const focus = { node, showsAkka: this.#showsAkka, type: this.#type };
     const flows = flowsOf(reports, focus);
     const { arrows, omitted } = arrowsOf(flows, focus);
     const isCounted = members.some(({ report }) => report?.messages);
     const notes = [
       !isLive && 'This layer always shows the present.',
+      cutOff.length > 0 && `${node} is cut off from ${cutOff.join(', ')}.`,
       omitted > 0 && `${omitted} rarer arrows are only in the table below.`,
       all.length > names.length && `${all.length - names.length} more nodes are not shown.`,
       ...new Set([...reports.values()].flatMap(report => report.gaps)),
@@ -122,7 +127,7 @@ export class ActorLayer {
 /** @param {import('./actorgraph.js').Focus} focus */
 function describeFocus({ node, type }) {
   if (type !== '') return `Only the messages of ${type} are shown. Click its row on ${node} again to see all.`;
-  return `The messages within ${node} are on its left, and those between nodes on its right. Click another node, or one of ${node}’s rows.`;
+  return `The messages within ${node} are on its left, and those between nodes on its right. Click one of its rows, or another node.`;
 }
 
 /** @param {import('./actorgraph.js').Flow[]} flows @param {string} node */

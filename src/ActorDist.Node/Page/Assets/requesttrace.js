@@ -5,7 +5,7 @@ import { drawSequence } from './sequence.js';
 
 // Follows one HTTP request through an application, and draws its messages.
 
-/** @typedef {import('./sequence.js').Row & { isAkkas: boolean, contents?: string }} Step */
+/** @typedef {import('./sequence.js').Row & { isAkkas: boolean, contents?: string | null }} Step */
 /** @typedef {{ entry: string, answer?: string, rows: Step[], gaps: string[], caveat: string }} Trace */
 
 export class RequestFollower {
@@ -54,14 +54,16 @@ export class RequestFollower {
     this.#drawn = inputs;
 
     const steps = trace.rows.filter(row => showsAkka || !row.isAkkas);
-    const rows = steps.map(row => ({ ...row, text: [row.text.replace(' -> ', ' → '), row.contents].filter(Boolean).join(' — ') }));
+    const rows = steps.map(row => ({ ...row, text: row.text.replace(' -> ', ' → ') }));
     const hidden = trace.rows.length - rows.length;
     render(place, [
       h('h2', {}, `The messages of one request to ${trace.entry}`),
       h('p', {}, h('samp', {}, trace.answer)),
       h('p', { class: 'unknown' }, trace.gaps.join(' ')),
       drawSequence(rows, Math.max(600, Math.min(1100, place.clientWidth - 40))),
-      h('p', { class: 'quiet' }, 'A dot is a message within a node. ', hidden > 0 && `${hidden} of Akka’s own are hidden. `, trace.caveat),
+      h('p', { class: 'quiet' }, 'A dot is a message within a node. ',
+        hidden > 0 && `${hidden} of Akka’s own are hidden. `, trace.caveat),
+      drawContents(rows.filter(row => row.contents)),
     ]);
   }
 
@@ -80,4 +82,12 @@ export class RequestFollower {
     this.#onChange();
     if (this.#trace) find('#request-trace').scrollIntoView();
   }
+}
+
+/** @param {Step[]} steps */
+function drawContents(steps) {
+  const rows = steps.map(({ from, to, text, contents }) =>
+    h('tr', {}, h('td', {}, `${from} → ${to}`), h('td', {}, text), h('td', {}, h('samp', {}, contents))));
+  return steps.length > 0 && h('table', { id: 'message-contents' },
+    h('thead', {}, h('tr', {}, ['Path', 'Message', 'Contents'].map(title => h('th', { scope: 'col' }, title)))), h('tbody', {}, rows));
 }

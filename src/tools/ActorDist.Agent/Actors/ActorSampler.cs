@@ -28,7 +28,7 @@ internal sealed class ActorSampler(ExtendedActorSystem system) : IExtension
     private static IEnumerable<ActorRow> Merge(IEnumerable<ActorRow> rows) => rows.GroupBy(row => (row.Type, row.IsAkkas))
         .Select(same => new ActorRow(same.Key.Type, same.Key.IsAkkas, Sum(same, row => row.Count), Sum(same, row => row.Mailbox))
         {
-            PerSecond = same.Sum(row => row.PerSecond),
+            PerSecond = same.Any(row => row.PerSecond is not null) ? same.Sum(row => row.PerSecond) : null,
             Restarts = Sum(same, row => row.Restarts),
         })
         .OrderBy(row => row.Type, StringComparer.Ordinal);
@@ -70,7 +70,7 @@ internal sealed class ActorSampler(ExtendedActorSystem system) : IExtension
             long? zero = kind.Author is Author.None ? null : 0;
             return new ActorRow(kind.Name, kind.Author is Author.Akka, Count: zero, Mailbox: zero)
             {
-                PerSecond = RateOf(kind.Received - received.GetValueOrDefault(kind)),
+                PerSecond = kind.IsPlumbing ? null : RateOf(kind.Received - received.GetValueOrDefault(kind)),
                 Restarts = zero + kind.Restarts,
             };
         }

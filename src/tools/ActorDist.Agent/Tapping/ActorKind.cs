@@ -30,16 +30,21 @@ internal sealed class ActorKind(ActorTap tap, string name, Author author)
     /// <summary>Null unless these actors are on another node.</summary>
     public string? Node { get; init; }
 
-    /// <summary>A router passes a message on within the sender's call, so the message counts as one from that sender to the routee.</summary>
+    /// <summary>A router passes a message on within the sender's call, so it counts as one from that sender to the routee.</summary>
     public bool IsRouter { get; init; }
 
     /// <summary>Whether this is remoting's actor that delivers the messages of another node.</summary>
     public bool IsReader { get; init; }
 
+    /// <summary>Whether these actors belong to remoting, whose messages are not counted.</summary>
+    public bool IsPlumbing { get; init; }
+
     /// <summary>The <see cref="FrameStamp"/> of these actors' messages that are not followed. Null until the first is sent.</summary>
     public byte[]? Stamp { get; set; }
 
-    public long Received => Interlocked.Read(ref _received) + _flows.Sum(flow => flow.Value.Count);
+    /// <summary>If this is no actor, only the application's messages count. The lab's own queries would distort the figure.</summary>
+    public long Received => Interlocked.Read(ref _received)
+        + Flows.Where(flow => author is not Author.None || !MessageFlow.IsAkkas(flow.From, flow.Message, this)).Sum(flow => flow.Count);
 
     public long Restarts => Interlocked.Read(ref _restarts);
 

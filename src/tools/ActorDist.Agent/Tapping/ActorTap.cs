@@ -68,6 +68,7 @@ internal sealed class ActorTap
         return _kinds.GetOrAdd(type, new ActorKind(this, label.Name, label.IsApplications ? Author.Application : Author.Akka)
         {
             IsRouter = TypeNames.IsRouter(props),
+            IsPlumbing = label.IsPlumbing,
             IsReader = RewrittenAkka.IsEndpointReader(type),
         });
     }

@@ -38,7 +38,7 @@ internal sealed class RequestFollower(ClusterHome home, FollowPlan plan)
     public async Task<RequestTrace> FollowAsync(CancellationToken cancellation)
     {
         if (home.Spec.App is null)
-            throw new ClusterException("follow applies only to a cluster that was started with --app. Add --trace to a pbm command instead.");
+            throw new ClusterException("follow requires a cluster that was started with --app. Add --trace to a pbm command instead.");
 
         var nodes = plan.Node is { Length: > 0 } name ? [home.Node(name)] : home.Running;
         if (nodes.All(node => node.State != NodeState.Running))
@@ -152,7 +152,8 @@ internal sealed class RequestFollower(ClusterHome home, FollowPlan plan)
         var running = home.Running;
         var records = (await Task.WhenAll(running.Select(node => ReadAsync(node, request.Key, cancellation)))).OfType<NodeTrace>().ToList();
         var trace = TraceJoiner.Join(request.Entry, records);
-        var silent = trace.Rows.SelectMany(row => new[] { row.From, row.To }).Concat(running.Select(node => node.Name)).Append(request.Entry)
+        var involved = trace.Rows.SelectMany(row => new[] { row.From, row.To }).Append(request.Entry);
+        var silent = involved.Concat(running.Select(node => node.Name))
             .Except([Hop.Client, .. records.Select(record => record.Node)], StringComparer.Ordinal).Order(StringComparer.Ordinal);
         List<string> gaps = [.. trace.Gaps, .. silent.Select(node => $"No record from {node}: it is down, busy, or runs stock Akka.")];
         if (records.Exists(record => record.Hops.Count == 0 && string.Equals(record.Node, request.Entry, StringComparison.Ordinal)))

@@ -30,7 +30,7 @@ internal sealed record RequestTrace(string Entry, IReadOnlyList<MessageStep> Row
             .. rows.Select(LineOf),
             hidden > 0 ? $"To list {hidden} more of Akka's own messages, add --akka." : null,
             .. Gaps,
-            Caveat,
+            Caveat.Replace(". ", ".\n", StringComparison.Ordinal),
         ]);
 
         string LineOf(MessageStep row)

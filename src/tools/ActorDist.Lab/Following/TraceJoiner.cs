@@ -51,7 +51,7 @@ internal sealed class TraceJoiner
         var ordered = _messages.OrderBy(each => each.Sent).ThenBy(each => each.From, StringComparer.Ordinal).ToList();
         var positions = ordered.Index().ToDictionary(each => each.Item, each => (int?)each.Index);
         var start = ordered.Select(each => each.First.Sent.Ticks).FirstOrDefault();
-        return [.. ordered.Select(message => RowOf(message, start) with { Cause = CauseOf(message) is { } cause ? positions[cause] : null })];
+        return [.. ordered.Select(each => RowOf(each, start) with { Cause = CauseOf(each) is { } cause ? positions[cause] : null })];
     }
 
     private Message? CauseOf(Message message)
@@ -89,13 +89,17 @@ internal sealed class TraceJoiner
     {
         var last = message.Last;
         var problem = ProblemOf(message);
+        var isLocal = string.Equals(message.From, message.To, StringComparison.Ordinal);
+
+        // Akka's actors stop as soon as they have enough replies.
+        var isRoutine = problem is null or Hop.DeadLetter;
         return new MessageStep(message.From, message.To, message.First.From, last.Message, last.To, message.Sent)
         {
             Received = message.Received,
             SentMs = MillisecondsOf(message.Start?.Hop.Sent),
             ReceivedMs = MillisecondsOf(message.Arrival),
             Stashed = last.Unstashed,
-            IsAkkas = last.IsAkkas && problem is null or Hop.DeadLetter && string.Equals(message.From, message.To, StringComparison.Ordinal),
+            IsAkkas = last.IsAkkas && isLocal && isRoutine,
             Problem = problem,
             Contents = message.First.Contents,
         };

@@ -40,8 +40,10 @@ internal static class FollowCommand
                 Contents = parsed.GetValue(contents),
             };
             var trace = await new RequestFollower(ClusterCommand.OpenHome(parsed), plan).FollowAsync(cancellation);
-            var text = parsed.GetValue(json) ? JsonSerializer.Serialize(trace, JsonSerializerOptions.Web) : trace.ToText(parsed.GetValue(akka));
-            Console.WriteLine(text);
+            if (parsed.GetValue(json))
+                Console.WriteLine(JsonSerializer.Serialize(trace, JsonSerializerOptions.Web));
+            else
+                Console.WriteLine(trace.ToText(parsed.GetValue(akka)));
             return trace.Rows.Count > 0 ? CommandAction.Done : CommandAction.NotClean;
         });
     }

@@ -86,8 +86,7 @@ internal sealed class HookWeaver(ModuleDefinition module, TypeDefinition hooks)
         TypeOf(type).GetConstructors().Where(each => !each.IsStatic).Select(Editable);
 
     public FieldDefinition Field(string type, string name, string fieldType) => Only(
-        TypeOf(type).Fields.Where(each => string.Equals($"{each.FieldType.Name} {each.Name}", $"{fieldType} {name}", StringComparison.Ordinal)),
-        $"{type}.{name}");
+        TypeOf(type).Fields.Where(each => (each.Name, each.FieldType.Name) == (name, fieldType)), $"{type}.{name}");
 
     /// <summary>Adds a field to a class, and makes its constructors store the hook's result there.</summary>
     public FieldDefinition Tag(string type, Hook hook)

@@ -22,7 +22,7 @@ internal static class HookSites
             Argument(configure, "Config"),
             Argument(configure, "ActorSystemSetup"),
             akka.Call(Hook.Configure),
-            Instruction.Create(OpCodes.Castclass, config.ParameterType),
+            Cast(config.ParameterType),
             Instruction.Create(OpCodes.Starg, config));
 
         // Every message to every kind of reference passes through this method.
@@ -43,7 +43,7 @@ internal static class HookSites
         if (frame.Name is not "ByteString")
             throw new NotSupportedException("Its frames are not of the type ByteString.");
 
-        InsertAfter(write, encode, Argument(write, "Send"), Load(tag), remote.Call(Hook.Depart), Instruction.Create(OpCodes.Castclass, frame));
+        InsertAfter(write, encode, Argument(write, "Send"), Load(tag), remote.Call(Hook.Depart), Cast(frame));
         var decode = remote.Method("Akka.Remote.Transport.AkkaPduProtobuffCodec", "DecodeMessage");
         remote.Notify(decode, Hook.Arrive, Argument(decode, "ByteString"));
     }
@@ -107,13 +107,16 @@ internal static class HookSites
     {
         const string Buffer = "Akka.Util.MessageBuffer";
         var list = akka.Field(Buffer, "_buffer", "LinkedList`1");
-        if (list.FieldType is not GenericInstanceType { GenericArguments: [{ FullName: "System.ValueTuple`2<System.Object,Akka.Actor.IActorRef>" }] })
+        if (!list.FieldType.FullName.EndsWith("<System.ValueTuple`2<System.Object,Akka.Actor.IActorRef>>", StringComparison.Ordinal))
             throw new NotSupportedException("Its message buffers have entries of an unknown type.");
 
-        BeforeReturn(akka.Method(Buffer, "Append"), () => [This(), Load(list), Null(), akka.Call(Hook.Buffer), Instruction.Create(OpCodes.Pop)]);
+        var append = akka.Method(Buffer, "Append");
+        BeforeReturn(append, () => [This(), Load(list), Null(), akka.Call(Hook.Buffer), Instruction.Create(OpCodes.Pop)]);
         var enumerate = akka.Method(Buffer, "GetEnumerator");
-        BeforeReturn(enumerate, () => [This(), Load(list), akka.Call(Hook.Replay), Instruction.Create(OpCodes.Castclass, enumerate.ReturnType)]);
+        BeforeReturn(enumerate, () => [This(), Load(list), akka.Call(Hook.Replay), Cast(enumerate.ReturnType)]);
     }
+
+    private static Instruction Cast(TypeReference type) => Instruction.Create(OpCodes.Castclass, type);
 
     private static Instruction Store(FieldDefinition field) => Instruction.Create(OpCodes.Stfld, field);
 }
