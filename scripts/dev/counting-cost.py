@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 """Compares the CPU time per HTTP request of two running clusters of examples/plain-akka. It needs Linux.
 
-    counting-cost.py STOCK_HOME COUNTING_HOME [ROUNDS]
+    counting-cost.py STOCK_HOME COUNTING_HOME METHOD PATH [ROUNDS]
 
-Start the first cluster with --stock-akka. The clusters take turns, so that other load on the machine affects both alike.
+Start the first cluster with --stock-akka. {id} in the path is unique per request. Each client alternates between the
+clusters, so that other load on the machine affects both alike.
 """
 import http.client
 import json
@@ -16,8 +17,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 CLIENTS = 18
 REQUESTS_PER_CLIENT = 40
-WARM_UP_ROUNDS = 14
-ROUTES = [("PUT", "/requests/{id}?servers=1"), ("GET", "/values/{id}")]
+WARM_UP_ROUNDS = 12
 
 
 class Cluster:
@@ -31,39 +31,42 @@ class Cluster:
         stats = [pathlib.Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split() for pid in self.pids]
         return sum(int(fields[11]) + int(fields[12]) for fields in stats)
 
-    def ms_per_request(self, method, path):
-        def send(client):
-            for _ in range(REQUESTS_PER_CLIENT):
-                client.request(method, path.format(id=uuid.uuid4().hex))
-                reply = client.getresponse()
-                body = reply.read()
-                if reply.status != 200:
-                    sys.exit(f"{method} {path} answered {reply.status}: {body}")
-
-        before = self.cpu_ticks()
-        with ThreadPoolExecutor(CLIENTS) as pool:
-            list(pool.map(send, self.clients))
-        return (self.cpu_ticks() - before) * 10 / (CLIENTS * REQUESTS_PER_CLIENT)
+    def send(self, client, method, path):
+        connection = self.clients[client]
+        connection.request(method, path.format(id=uuid.uuid4().hex))
+        reply = connection.getresponse()
+        body = reply.read()
+        if reply.status != 200:
+            sys.exit(f"{method} {path} answered {reply.status}: {body}")
 
 
-def main(stock_home, counting_home, rounds="20"):
-    stock = Cluster(stock_home)
-    counting = Cluster(counting_home)
-    for method, path in ROUTES:
-        costs = {stock: [], counting: []}
-        for number in range(WARM_UP_ROUNDS + int(rounds)):
-            for cluster in (stock, counting) if number % 2 else (counting, stock):
-                costs[cluster].append(cluster.ms_per_request(method, path))
-        before = costs[stock][WARM_UP_ROUNDS:]
-        after = costs[counting][WARM_UP_ROUNDS:]
-        mean = statistics.mean(before)
-        changes = [100 * (new - old) / mean for old, new in zip(before, after)]
-        error = 2 * statistics.stdev(changes) / len(changes) ** 0.5
-        print(f"{method} {path}: {mean:.3f} ms stock, {statistics.mean(after):.3f} ms counting, "
-              f"{statistics.mean(changes):+.1f}% (two standard errors: {error:.1f}%)", flush=True)
+def ms_per_request(clusters, method, path):
+    def alternate(client):
+        for _ in range(REQUESTS_PER_CLIENT):
+            for cluster in clusters if client % 2 else reversed(clusters):
+                cluster.send(client, method, path)
+
+    before = [cluster.cpu_ticks() for cluster in clusters]
+    with ThreadPoolExecutor(CLIENTS) as pool:
+        list(pool.map(alternate, range(CLIENTS)))
+    return [(cluster.cpu_ticks() - ticks) * 10 / (CLIENTS * REQUESTS_PER_CLIENT) for cluster, ticks in zip(clusters, before)]
+
+
+def main(stock_home, counting_home, method, path, rounds="20"):
+    clusters = [Cluster(stock_home), Cluster(counting_home)]
+    for _ in range(WARM_UP_ROUNDS):
+        ms_per_request(clusters, method, path)
+    pairs = []
+    for _ in range(int(rounds)):
+        pairs.append(ms_per_request(clusters, method, path))
+        print("{:.3f} ms stock, {:.3f} ms counting".format(*pairs[-1]), flush=True)
+    mean = statistics.mean(stock for stock, _ in pairs)
+    changes = [100 * (counting - stock) / mean for stock, counting in pairs]
+    error = 2 * statistics.stdev(changes) / len(changes) ** 0.5
+    print(f"Counting changes {mean:.3f} ms per request by {statistics.mean(changes):+.1f}%. Two standard errors are {error:.1f}%.")
 
 
 if __name__ == "__main__":
-    if len(sys.argv) not in (3, 4):
+    if len(sys.argv) not in (5, 6):
         sys.exit(__doc__)
     main(*sys.argv[1:])
