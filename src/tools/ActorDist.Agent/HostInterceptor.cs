@@ -11,7 +11,7 @@ namespace ActorDist.Agent;
 /// also changes the services of a program.
 /// </summary>
 internal sealed class HostInterceptor(
-    Action<AkkaConfigurationBuilder, IServiceProvider> configure, KestrelEndpoints endpoints, IStartupFilter requests)
+    Action<AkkaConfigurationBuilder, IServiceProvider> configure, KestrelEndpoints endpoints, IStartupFilter? requests = null)
     : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>
 {
     public static void Install(
@@ -30,7 +30,8 @@ internal sealed class HostInterceptor(
         {
             host.ConfigureAppConfiguration((_, settings) => endpoints.Move(settings));
             host.ConfigureServices((_, services) => Intercept(services));
-            host.ConfigureServices((_, services) => services.Insert(0, ServiceDescriptor.Singleton(requests)));
+            if (requests is not null)
+                host.ConfigureServices((_, services) => services.Insert(0, ServiceDescriptor.Singleton(requests)));
         }
     }
 
