@@ -3,6 +3,8 @@ using System.Net;
 using System.Security.Cryptography;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
+using ActorDist.Lab.AppChecks;
+using ActorDist.Lab.Applications;
 using ActorDist.Lab.Traffic;
 using ActorDist.Testbed.Processes;
 
@@ -75,19 +77,25 @@ internal sealed class RequestFollower(ClusterHome home, FollowPlan plan)
             throw CannotFollow(node);
     }
 
+    private static AppRoute FirstCallOf(AppRequests traffic) => traffic switch
+    {
+        { Check.Write: { } write } => AppRoute.Parse(write, traffic.Check.Body),
+        { Plain.Routes: [var first, ..] } => AppRoute.Parse(first, traffic.Plain.Body),
+        _ => throw new ClusterException("Name a route of the application, as in: cluster.sh follow \"PUT /orders/{id}\""),
+    };
+
     private TraceKey NewKey() => new(RandomNumberGenerator.GetInt32(int.MaxValue), plan.Contents);
 
     private async Task<Request> SendAsync(IReadOnlyList<NodeProcess> nodes, CancellationToken cancellation)
     {
-        var traffic = AppLoad.PlanOf(home.Spec.App!);
-        var isTyped = !string.IsNullOrWhiteSpace(plan.Route);
-        if (!isTyped && traffic.Routes.Count == 0)
-            throw new ClusterException("Name a route of the application, as in: cluster.sh follow \"PUT /orders/{id}\"");
-
-        var route = isTyped ? AppRoute.Parse(plan.Route!) : AppRoute.Parse(traffic.Routes[0], traffic.Body);
-        var values = AppRoute.ValuesOf(RandomNumberGenerator.GetHexString(6, lowercase: true), 1);
+        var defaults = new AppRequests(new TrafficPlan { Headers = plan.Headers }, new CheckPlan { Headers = plan.Headers })
+            .Complete(home.Spec.App!);
+        var route = string.IsNullOrWhiteSpace(plan.Route) ? FirstCallOf(defaults) : AppRoute.Parse(plan.Route);
+        var names = new CheckNames(new Random());
+        var values = names.OfWrite(names.OfKey(0), number: 1, value: 1, context: null);
         var key = NewKey();
-        using var caller = new AppCaller([.. plan.Headers.Count > 0 ? plan.Headers : traffic.Headers, $"{TraceKey.Header}: {key}"]);
+        var headers = defaults.IsChecked ? defaults.Check.Headers : defaults.Plain.Headers;
+        using var caller = new AppCaller([.. headers, $"{TraceKey.Header}: {key}"], values);
         foreach (var node in nodes)
         {
             await RequireHooksAsync(node, key, cancellation);

@@ -12,7 +12,7 @@ internal static class FollowCommand
     {
         var route = new Argument<string?>("route")
         {
-            Description = "The call, as \"[METHOD] /path [body]\". {id} is a new ID. Default: the first route in actordist.json. "
+            Description = "The call, as \"[METHOD] /path [body]\". {id} is a new ID. Default: the first call of traffic. "
                 + "With --next, text that the method and path must contain.",
             Arity = ArgumentArity.ZeroOrOne,
         };
