@@ -47,7 +47,7 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
         await page.ClickAsync("#layers :text-is('Membership')");
         await Browser.ShowsAsync(page, "every node's view is drawn", "() => document.querySelectorAll('#ring .member').length === 25");
         await page.ClickAsync("#layers :text-is('Actors')");
-        await page.ClickAsync("#entities .shards button >> nth=0");
+        await page.ClickAsync("#entities .shards:has-text('of request') button >> nth=0");
         await Browser.ShowsAsync(page, "a shard's entities are listed", "() => document.querySelector('#entity-result li') !== null");
         await Browser.ShowsAsync(
             page, "every node has entities", "() => document.querySelectorAll('.row[data-type=ScalingRequestActor]').length === 5");

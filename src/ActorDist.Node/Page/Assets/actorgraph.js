@@ -29,6 +29,8 @@ export const deadLetterRow = '(dead letters)';
 const mostWithin = 20;
 const mostBetween = 14;
 const mostRows = 24;
+/** Without arrows, a long card is still easy to read. */
+const mostRowsAlone = 120;
 const firstRows = ['(outside)', '(timer)', akkaRow];
 
 /** @template T @param {T[]} items @param {(item: T) => number} figure */
@@ -83,8 +85,10 @@ export function rowsOf(node, report, arrows, focus) {
   const types = new Set([...ends, ...actors.map(row => row.type)]);
   const rows = [...types].map(type => mergeRows(type, actors.filter(row => row.type === type)));
   const rank = (/** @type {ActorRow} */ row) => Number(ends.has(row.type)) * 2 + Number(!row.isAkkas);
-  rows.sort((a, b) => rank(b) - rank(a) || (b.count ?? 0) - (a.count ?? 0) || byName(a.type, b.type));
-  const kept = rows.slice(0, Math.max(mostRows, ends.size)).sort((a, b) => byRow(a.type, b.type));
+  const load = (/** @type {ActorRow} */ row) => (row.count ?? 0) + (row.mailbox ?? 0) + (row.restarts ?? 0);
+  rows.sort((a, b) => rank(b) - rank(a) || load(b) - load(a) || byName(a.type, b.type));
+  const most = report?.messages ? mostRows : mostRowsAlone;
+  const kept = rows.slice(0, Math.max(most, ends.size)).sort((a, b) => byRow(a.type, b.type));
   return { rows: kept, omitted: rows.length - kept.length };
 }
 
