@@ -2,18 +2,6 @@ using System.Collections.Concurrent;
 
 namespace ActorDist.Agent.Tapping;
 
-/// <summary>Who wrote an actor.</summary>
-internal enum Author : byte
-{
-    Application,
-
-    /// <summary>Akka, one of its libraries, or the lab.</summary>
-    Akka,
-
-    /// <summary>It stands for no actor, such as the dead letters.</summary>
-    None,
-}
-
 /// <summary>All actors of one type on one node, and the counts of the messages that they got. Thread-safe.</summary>
 internal sealed class ActorKind(ActorTap tap, string name, Author author)
 {
@@ -81,4 +69,16 @@ internal sealed class MessageFlow(ActorKind from, TypeLabel message, ActorKind t
         !message.IsApplications && from.Author is not Author.Application && to?.Author is not Author.Application;
 
     public void Increment() => Interlocked.Increment(ref _count);
+}
+
+/// <summary>Who wrote an actor.</summary>
+internal enum Author : byte
+{
+    Application,
+
+    /// <summary>Akka, one of its libraries, or the lab.</summary>
+    Akka,
+
+    /// <summary>It stands for no actor, such as the dead letters.</summary>
+    None,
 }

@@ -2,19 +2,6 @@ using ActorDist.Lab.Following;
 
 namespace ActorDist.Agent.Tapping;
 
-/// <summary>The message whose effects are being recorded.</summary>
-/// <param name="Log">The record of its request.</param>
-/// <param name="Id">Its hop in that record, or else in the record of <see cref="Node"/>.</param>
-/// <param name="From">Its sender.</param>
-/// <param name="To">Its receiver. Null if that is on another node, or not known yet.</param>
-internal sealed record Cause(TraceLog Log, int Id, ActorKind From, ActorKind? To)
-{
-    /// <summary>The node that the message is just arriving from, or null.</summary>
-    public string? Node { get; init; }
-
-    public TypeLabel? Message { get; init; }
-}
-
 /// <summary>One node's record of one followed request. It is bounded, because a request may start an endless loop. Thread-safe.</summary>
 internal sealed class TraceLog(ActorTap tap, TraceKey key)
 {
@@ -59,4 +46,17 @@ internal sealed class TraceLog(ActorTap tap, TraceKey key)
         lock (_gate)
             _hops[id - 1] = change(_hops[id - 1]);
     }
+}
+
+/// <summary>The message whose effects are being recorded.</summary>
+/// <param name="Log">The record of its request.</param>
+/// <param name="Id">Its hop in that record, or else in the record of <see cref="Node"/>.</param>
+/// <param name="From">Its sender.</param>
+/// <param name="To">Its receiver. Null if that is on another node, or not known yet.</param>
+internal sealed record Cause(TraceLog Log, int Id, ActorKind From, ActorKind? To)
+{
+    /// <summary>The node that the message is just arriving from, or null.</summary>
+    public string? Node { get; init; }
+
+    public TypeLabel? Message { get; init; }
 }

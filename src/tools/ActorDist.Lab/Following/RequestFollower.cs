@@ -10,23 +10,6 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Following;
 
-/// <summary>The request to follow.</summary>
-internal sealed record FollowPlan
-{
-    /// <summary>The call to send, or null for the project's first. With <see cref="Next"/>, text in the method and path.</summary>
-    public string? Route { get; init; }
-
-    /// <summary>Whether to wait for another client's request instead of sending one.</summary>
-    public bool Next { get; init; }
-
-    /// <summary>The node that gets the request, or null for any.</summary>
-    public string? Node { get; init; }
-
-    public IReadOnlyList<string> Headers { get; init; } = [];
-
-    public bool Contents { get; init; }
-}
-
 /// <summary>Sends or picks one request to an application, and gathers its messages from all nodes.</summary>
 internal sealed class RequestFollower(ClusterHome home, FollowPlan plan)
 {
@@ -170,4 +153,21 @@ internal sealed class RequestFollower(ClusterHome home, FollowPlan plan)
     }
 
     private sealed record Request(string Entry, TraceKey Key, AppAnswer? Answer);
+}
+
+/// <summary>The request to follow.</summary>
+internal sealed record FollowPlan
+{
+    /// <summary>The call to send, or null for the project's first. With <see cref="Next"/>, text in the method and path.</summary>
+    public string? Route { get; init; }
+
+    /// <summary>Whether to wait for another client's request instead of sending one.</summary>
+    public bool Next { get; init; }
+
+    /// <summary>The node that gets the request, or null for any.</summary>
+    public string? Node { get; init; }
+
+    public IReadOnlyList<string> Headers { get; init; } = [];
+
+    public bool Contents { get; init; }
 }

@@ -7,45 +7,6 @@ using Akka.Persistence.Journal;
 // An application that knows nothing of the hooks. Each message holds the number of its request, which only the test reads.
 namespace ActorDist.Agent.Probe;
 
-public sealed record Order(int N);
-
-public sealed record Quote(int N);
-
-public sealed record Priced(int N);
-
-public sealed record Placed(int N);
-
-public sealed record Settle(int N);
-
-public sealed record Receipt(int N);
-
-public sealed record Done(int N);
-
-public sealed record Late(int N);
-
-public sealed record Huge(int N, string Text);
-
-public sealed record Poison(int N);
-
-public sealed record Spin(int Left);
-
-/// <summary>A class with collections, and with a field whose own text hides a secret.</summary>
-public sealed class Strange(int n)
-{
-    public int N => n;
-
-    public IReadOnlyList<Late> Items { get; } = new List<Late> { new(n) };
-
-    public Dictionary<string, int> Prices { get; } = new(StringComparer.Ordinal) { ["tea"] = 3 };
-
-    public Card Card { get; } = new("4111");
-}
-
-public sealed record Card(string Number)
-{
-    public override string ToString() => "a card";
-}
-
 /// <summary>A sharded, persistent entity that handles one order at a time, and stashes the others.</summary>
 public sealed class Cart : ReceivePersistentActor, IWithTimers
 {
@@ -69,7 +30,9 @@ public sealed class Cart : ReceivePersistentActor, IWithTimers
         Command<Settle>(settle =>
         {
             // A new top-level actor queues its first messages until it has started.
+#pragma warning disable AK1008
             Context.System.ActorOf(Props.Create<Clerk>()).Tell(new Receipt(settle.N), _customer);
+#pragma warning restore AK1008
             _customer = null;
             Stash.UnstashAll();
         });
@@ -142,4 +105,43 @@ public sealed class UnorderedJournal : AsyncWriteJournal
         await Task.Delay(Interlocked.Increment(ref _writes) % 3 == 0 ? 20 : 1, cancellationToken).ConfigureAwait(false);
         return null!;
     }
+}
+
+public sealed record Order(int N);
+
+public sealed record Quote(int N);
+
+public sealed record Priced(int N);
+
+public sealed record Placed(int N);
+
+public sealed record Settle(int N);
+
+public sealed record Receipt(int N);
+
+public sealed record Done(int N);
+
+public sealed record Late(int N);
+
+public sealed record Huge(int N, string Text);
+
+public sealed record Poison(int N);
+
+public sealed record Spin(int Left);
+
+/// <summary>A class with collections, and with a field whose own text hides a secret.</summary>
+public sealed class Strange(int n)
+{
+    public int N => n;
+
+    public IReadOnlyList<Late> Items { get; } = new List<Late> { new(n) };
+
+    public IDictionary<string, int> Prices { get; } = new Dictionary<string, int>(StringComparer.Ordinal) { ["tea"] = 3 };
+
+    public Card Card { get; } = new("4111");
+}
+
+public sealed record Card(string Number)
+{
+    public override string ToString() => "a card";
 }
