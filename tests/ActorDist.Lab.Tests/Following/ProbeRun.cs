@@ -26,7 +26,8 @@ internal sealed class ProbeRun(JsonNode result)
             AkkaRewriter.Rewrite(copy.Path, copy.Path);
 
         string[] arguments = [copy["ActorDist.Agent.Probe.dll"], copy["result.json"], $"{TestPorts.Next()}", $"{TestPorts.Next()}"];
-        using var probe = Process.Start(new ProcessStartInfo(AppLaunch.Dotnet, arguments) { RedirectStandardError = true })!;
+        var start = new ProcessStartInfo(AppLaunch.Dotnet, arguments) { RedirectStandardError = true, UseShellExecute = false };
+        using var probe = Process.Start(start)!;
         try
         {
             var errors = await probe.StandardError.ReadToEndAsync().WaitAsync(TimeSpan.FromMinutes(3));

@@ -41,13 +41,16 @@ public sealed partial class RewrittenAkkaSpec
         {
             var trace = run.Trace(order);
             var numbers = trace.Rows.SelectMany(row => Number.Matches(row.Contents ?? "")).Select(match => match.Groups["number"].Value);
-            Assert.Equal([$"{order}"], numbers.Distinct(StringComparer.Ordinal));
+            Assert.Equal([$"{order}"], numbers.Distinct(StringComparer.Ordinal), StringComparer.Ordinal);
 
             var chain = ChainTo(Assert.Single(trace.Rows, row => row.Message is "Done"), trace);
             var steps = chain.Select(row => row.From is Hop.Client ? row.Message : $"{row.Message} {row.Receiver}");
             Assert.True(Way.SequenceEqual(steps.Intersect(Way, StringComparer.Ordinal), StringComparer.Ordinal), trace.ToText(true));
             Assert.All(chain.Zip(chain.Skip(1)), pair => Assert.True(pair.First.Received < pair.Second.Sent, trace.ToText(true)));
-            Assert.Equal(["Late dead letter"], trace.Rows.Where(row => row is { IsAkkas: false, Problem: not null }).Select(Mark));
+            Assert.Equal(
+                ["Late dead letter"],
+                trace.Rows.Where(row => row is { IsAkkas: false, Problem: not null }).Select(Mark),
+                StringComparer.Ordinal);
             Assert.Empty(run.Trace(order + 1).Rows);
             stashed += trace.Rows.Count(row => row is { Message: "Order", Stashed: > 0 });
         }
@@ -62,8 +65,10 @@ public sealed partial class RewrittenAkkaSpec
         var marked = (await RunOf(isOldest)).Trace(1001).Rows.Where(row => row is { IsAkkas: false, Problem: not null }).ToList();
 
         Assert.Equal(
-            ["Huge not received", "Strange unhandled", "Poison threw InvalidOperationException", "Late dead letter"], marked.Select(Mark));
-        Assert.Equal(["/user/tax", "Tax", "Tax", "/user/nobody"], marked.Select(row => row.Receiver));
+            ["Huge not received", "Strange unhandled", "Poison threw InvalidOperationException", "Late dead letter"],
+            marked.Select(Mark),
+            StringComparer.Ordinal);
+        Assert.Equal(["/user/tax", "Tax", "Tax", "/user/nobody"], marked.Select(row => row.Receiver), StringComparer.Ordinal);
         Assert.All(marked, row => Assert.Equal("n2 n1", $"{row.From} {row.To}"));
     }
 
@@ -79,13 +84,22 @@ public sealed partial class RewrittenAkkaSpec
         Assert.Equal(Orders, Total(run.Rows("messages", "to", "(outside)").Where(row => $"{row["from"]}" is "Clerk")));
         Assert.Equal(Orders + 1, Total(run.Rows("messages", "to", "(dead letters)").Where(row => $"{row["message"]}" is "Late")));
         var quotes = run.Rows("messages", "from", "Pricer").OrderBy(row => $"{row["fromNode"]}", StringComparer.Ordinal).ToList();
-        Assert.Equal(["n1 Quote Tax", "n2 Quote Tax"], quotes.Select(row => $"{row["fromNode"]} {row["message"]} {row["to"]}"));
+        Assert.Equal(
+            ["n1 Quote Tax", "n2 Quote Tax"],
+            quotes.Select(row => $"{row["fromNode"]} {row["message"]} {row["to"]}"),
+            StringComparer.Ordinal);
         Assert.Equal(Orders, Total(quotes));
 
         Assert.Equal(20, Total(run.Rows("actors", "type", "Cart")));
         Assert.Equal(0, Total(run.Rows("actors", "type", "Clerk")));
-        Assert.Equal(["1 false", "0 false"], run.Rows("actors", "type", "Tax").Select(row => $"{row["restarts"]} {row["isAkkas"]}"));
-        Assert.Equal(["true", "true"], run.Rows("actors", "type", "ShardRegion").Select(row => $"{row["isAkkas"]}"));
+        Assert.Equal(
+            ["1 false", "0 false"],
+            run.Rows("actors", "type", "Tax").Select(row => $"{row["restarts"]} {row["isAkkas"]}"),
+            StringComparer.Ordinal);
+        Assert.Equal(
+            ["true", "true"],
+            run.Rows("actors", "type", "ShardRegion").Select(row => $"{row["isAkkas"]}"),
+            StringComparer.Ordinal);
     }
 
     [Fact]
@@ -129,7 +143,10 @@ public sealed partial class RewrittenAkkaSpec
     [Theory]
     [MemberData(nameof(Versions))]
     public async Task The_overrides_reach_a_cluster_that_has_not_read_them_and_no_other_system(bool isOldest) =>
-        Assert.Equal(["lab", "own", "none"], (await RunOf(isOldest))["overrides"].AsArray().Select(source => $"{source}"));
+        Assert.Equal(
+            ["lab", "own", "none"],
+            (await RunOf(isOldest))["overrides"].AsArray().Select(source => $"{source}"),
+            StringComparer.Ordinal);
 
     [Fact]
     public async Task With_the_stock_files_the_actors_are_still_counted()

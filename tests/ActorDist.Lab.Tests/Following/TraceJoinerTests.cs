@@ -21,7 +21,7 @@ public sealed class TraceJoinerTests
     {
         var trace = TraceJoiner.Join("n1", [First, new NodeTrace("n2", [], isCut)]);
 
-        Assert.Equal([null, problem, null], trace.Rows.Select(row => row.Problem));
+        Assert.Equal([null, problem, null], trace.Rows.Select(row => row.Problem), StringComparer.Ordinal);
     }
 
     [Fact]
@@ -39,7 +39,10 @@ public sealed class TraceJoinerTests
 
         var trace = TraceJoiner.Join("n1", [new NodeTrace("n2", hops, IsCut: false), First]);
 
-        Assert.Equal(["1>2 PUT /a", "3>4 Put", "4>5 504", "5> Save"], trace.Rows.Select(row => $"{row.Sent}>{row.Received} {row.Message}"));
+        Assert.Equal(
+            ["1>2 PUT /a", "3>4 Put", "4>5 504", "5> Save"],
+            trace.Rows.Select(row => $"{row.Sent}>{row.Received} {row.Message}"),
+            StringComparer.Ordinal);
         Assert.Equal([null, 0, 0, 1], trace.Rows.Select(row => row.Cause));
         var text = trace.ToText(includesAkka: false);
         Assert.Contains("Save: Store -> Disk  [still in the mailbox]", text, StringComparison.Ordinal);
