@@ -1,5 +1,8 @@
+using System.Diagnostics;
 using System.Text.Json;
+using ActorDist.Agent.Actors;
 using ActorDist.Agent.AkkaBindings;
+using ActorDist.Agent.Tapping;
 using ActorDist.Dashboard;
 using ActorDist.Faults;
 using ActorDist.Faults.Tested;
@@ -50,6 +53,8 @@ internal sealed class AppAgent
 
     public TestedIdentity Identity { get; }
 
+    public ActorRoutes Actors { get; } = new();
+
     /// <summary>Null until the actor system has started.</summary>
     public AgentView? View => _view;
 
@@ -90,11 +95,15 @@ internal sealed class AppAgent
 
         var agent = new AppAgent(settings);
         Current = agent;
-        LaunchedNode.Current = new LaunchedNode(agent.Peers.Find) { Palettes = [new LinkPalette(settings.Home)] };
+        LaunchedNode.Current = new LaunchedNode(agent.Peers.Find) { Palettes = [new LinkPalette(settings.Home), new AppPalette()] };
+        MessageHooks.Install();
+        LabHocon.Install();
         TestedIdentity.Starting[agent.Peers.Self.Port] = agent.Identity;
         var extension = $"akka.extensions = [\"{typeof(AgentExtension).FullName}, {typeof(AgentExtension).Assembly.GetName().Name}\"]";
         Environment.SetEnvironmentVariable(AgentSettings.HoconVariable, $"{agent.Overrides(system: null, own: null)}\n{extension}");
-        HostInterceptor.Install(agent.Configure, new KestrelEndpoints(agent.Peers.Self, settings.ChosenUrls), agent.OnBuilt);
+        var endpoints = new KestrelEndpoints(agent.Peers.Self, settings.ChosenUrls);
+        var interceptor = new HostInterceptor(agent.Configure, endpoints, agent.Actors.Picker) { Built = agent.OnBuilt };
+        DiagnosticListener.AllListeners.Subscribe(interceptor);
         foreach (var dependency in settings.Dependencies)
             DependencyLink.Start(dependency, agent.Peers.Self.NamedPorts![dependency.Name], agent.Identity.Faults);
         new AgentServer(new AgentRoutes(agent).ServeAsync).StartAsync(agent.Peers.Self.HttpPort).GetAwaiter().GetResult();
@@ -114,6 +123,7 @@ internal sealed class AppAgent
             ClusterDashboard.Start(system, new ClusterDashboardOptions());
         _shutdown.Watch(system, hasHost: _host is not null);
         system.ActorOf(MemberEventRecorder.Props(Events), "actordist-events");
+        Actors.Attach(system);
         _view = new AgentView(system, Identity.Faults);
 
         var cluster = AkkaCluster.Get(system);
@@ -131,7 +141,7 @@ internal sealed class AppAgent
     }
 
     private string Overrides(string? system, Config? own) =>
-        $"{TestedTransport.Hocon}\n{NodeOverrides.Of(_settings, Peers.Self, system, own)}";
+        $"{TestedTransport.Hocon}\n{LabHocon.Marker} = on\n{NodeOverrides.Of(_settings, Peers.Self, system, own)}";
 
     /// <summary>A member's host matters only if it runs the actor system.</summary>
     private void OnBuilt(IHost host)

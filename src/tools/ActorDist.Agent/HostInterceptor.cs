@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Akka.Hosting;
+using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -9,15 +10,12 @@ namespace ActorDist.Agent;
 /// Adds a last step to an application's settings and to its <c>AddAkka</c> call. It uses the event through which ASP.NET Core's test host
 /// also changes the services of a program.
 /// </summary>
-internal sealed class HostInterceptor(Action<AkkaConfigurationBuilder, IServiceProvider> configure, KestrelEndpoints endpoints)
+internal sealed class HostInterceptor(
+    Action<AkkaConfigurationBuilder, IServiceProvider> configure, KestrelEndpoints endpoints, IStartupFilter? requests = null)
     : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>
 {
     /// <summary>Gets each host that the program has built.</summary>
     public Action<IHost>? Built { get; init; }
-
-    public static void Install(
-        Action<AkkaConfigurationBuilder, IServiceProvider> configure, KestrelEndpoints endpoints, Action<IHost>? built = null) =>
-        DiagnosticListener.AllListeners.Subscribe(new HostInterceptor(configure, endpoints) { Built = built });
 
     public void OnNext(DiagnosticListener value)
     {
@@ -31,6 +29,8 @@ internal sealed class HostInterceptor(Action<AkkaConfigurationBuilder, IServiceP
         {
             host.ConfigureAppConfiguration((_, settings) => endpoints.Move(settings));
             host.ConfigureServices((_, services) => Intercept(services));
+            if (requests is not null)
+                host.ConfigureServices((_, services) => services.Insert(0, ServiceDescriptor.Singleton(requests)));
         }
         else if (value is { Key: "HostBuilt", Value: IHost built })
         {

@@ -71,7 +71,8 @@ internal static class AppBuilds
         {
             spec = AppPorts.Assign(spec);
             RequireValidLaunch(home, spec);
-            var taken = app.Builds.DistinctBy(build => build.Origin).ToDictionary(build => build.Origin, snapshots.Take);
+            var taken = app.Builds.DistinctBy(build => build.Origin)
+                .ToDictionary(build => build.Origin, build => snapshots.Take(build, app.KeepsStockAkka));
             spec = spec with { App = app with { Builds = [.. app.Builds.Select(build => taken[build.Origin])] } };
         }
 

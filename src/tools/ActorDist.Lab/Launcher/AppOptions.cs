@@ -50,7 +50,12 @@ internal sealed class AppOptions
         Description = "Let the application join by its own seeds or by Cluster Bootstrap, so that its split brains can happen.",
     };
 
-    public IReadOnlyList<Option> All => [_projects, _launchProfile, _arguments, _variables, _roles, _dependencies, _ownJoin];
+    private readonly Option<bool> _stockAkka = new("--stock-akka")
+    {
+        Description = "Do not rewrite the lab's copy of Akka. The application's messages are then not counted or followed.",
+    };
+
+    public IReadOnlyList<Option> All => [_projects, _launchProfile, _arguments, _variables, _roles, _dependencies, _ownJoin, _stockAkka];
 
     public bool IsTyped(ParseResult parsed) => parsed.GetRequiredValue(_projects).Length > 0;
 
@@ -85,6 +90,7 @@ internal sealed class AppOptions
             LaunchProfile = parsed.GetValue(_launchProfile),
             Dependencies = AppDependencies.Read(files, parsed.GetRequiredValue(_dependencies)),
             OwnJoin = parsed.GetValue(_ownJoin) || files.Any(file => file.OwnJoin),
+            KeepsStockAkka = parsed.GetValue(_stockAkka),
         };
     }
 
@@ -111,6 +117,7 @@ internal sealed class AppOptions
     public (Option Option, bool IsInEffect)[] Compare(ParseResult parsed, AppSpec? kept) =>
     [
         (_launchProfile, string.Equals(parsed.GetValue(_launchProfile), kept?.LaunchProfile, StringComparison.Ordinal)),
+        (_stockAkka, parsed.GetValue(_stockAkka) == kept?.KeepsStockAkka),
         (_arguments, parsed.GetRequiredValue(_arguments).SequenceEqual(kept?.Arguments ?? [], StringComparer.Ordinal)),
         (_variables, !parsed.GetRequiredValue(_variables).Except(kept?.Variables ?? [], StringComparer.Ordinal).Any()),
         (_roles, !parsed.GetRequiredValue(_roles).Except(kept?.Roles ?? [], StringComparer.Ordinal).Any()),

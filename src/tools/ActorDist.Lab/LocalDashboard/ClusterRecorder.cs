@@ -208,7 +208,11 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
         {
             Owners = reading.Owners,
             GoneShards = [.. reading.Shards.Where(shard => shard.Value.IsGone).Select(shard => shard.Key).Order(StringComparer.Ordinal)],
-            Silent = [.. home.Alive.Where(node => !checkedNow.Any(process => process == node.Identity)).Select(node => node.Name)],
+            Silent =
+            [
+                .. home.Alive.Where(node => node.IsMember && !checkedNow.Any(process => process == node.Identity))
+                    .Select(node => node.Name),
+            ],
         };
         var crashes = _crashes.Update(home, _frames is [.., var before] ? before : null, frame);
         var problems = reports.SelectMany(heard => Trouble.OfNode(heard.Report.Node, heard.Report.Problems ?? []));
