@@ -78,21 +78,16 @@ public sealed class SimulatedDatabase
     public static SimulatedDatabase Install()
     {
         SimulatedWorld.RequireActive();
-        ActorSystems.Created = ReplacePlugins;
+        ActorSystems.Created = system => ReplacePlugins(system, (_, _) => true);
         Interception.Handler = ReadJournals.Intercept;
         return Current = new SimulatedDatabase();
     }
 
-    /// <summary>Like <see cref="Install"/>, but an in-memory journal stays, so that it loses its events as it would in production.</summary>
-    internal static SimulatedDatabase InstallForDurableJournals()
+    /// <summary>Like <see cref="Install"/>, but only for some plugins. It gets each one's path and settings.</summary>
+    internal static SimulatedDatabase InstallFor(Func<string, Config?, bool> isReplaced)
     {
-        const string InMemory = "akka.persistence.journal.inmem";
         var database = Install();
-        ActorSystems.Created = system =>
-        {
-            if (system.Settings.Config.GetString("akka.persistence.journal.plugin", InMemory) is not InMemory)
-                ReplacePlugins(system);
-        };
+        ActorSystems.Created = system => ReplacePlugins(system, isReplaced);
         return database;
     }
 
@@ -122,11 +117,14 @@ public sealed class SimulatedDatabase
         TimeSpan Latency() => MaxLatency * Random.Shared.NextDouble();
     }
 
-    private static void ReplacePlugins(ActorSystem system)
+    private static void ReplacePlugins(ActorSystem system, Func<string, Config?, bool> isReplaced)
     {
         var config = system.Settings.Config;
         var classes = ConfigurationFactory.ParseString(
             Replace<SimulatedJournal>("akka.persistence.journal", "inmem") + Replace<SimulatedSnapshotStore>("akka.persistence.snapshot-store", "local"));
+        if (!classes.HasPath("akka.persistence.journal"))
+            return;
+
         AkkaFields.Override(system.Settings, classes);
         system.Settings.InjectTopLevelFallback($"{Marker} = on");
 
@@ -134,7 +132,7 @@ public sealed class SimulatedDatabase
         {
             var names = config.HasPath(section) ? config.GetConfig(section).AsEnumerable().Where(each => each.Value.IsObject()) : [];
             var paths = names.Select(each => each.Key).Append(standard).Select(name => $"{section}.{name}").Append(config.GetString($"{section}.plugin"));
-            return string.Concat(paths.Where(path => !string.IsNullOrEmpty(path))
+            return string.Concat(paths.Where(path => !string.IsNullOrEmpty(path) && isReplaced(path, config.GetConfig(path)))
                 .Select(path => $"{path}.class = \"{typeof(TPlugin).AssemblyQualifiedName}\"\n"));
         }
     }

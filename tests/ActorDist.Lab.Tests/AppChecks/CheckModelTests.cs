@@ -48,7 +48,7 @@ public sealed class CheckModelTests
     [InlineData("+2 r0 f2", false, null)]
     [InlineData("+2 r0 f2", true, "Stale")]
     [InlineData("+2 +5 f7 f5", false, "Lost")]
-    [InlineData("+2 ?5 f4", false, "Repeated")]
+    [InlineData("+2 ?5 f4", false, "Lost")]
     [InlineData("+2 +5 f9", false, "Repeated")]
     public void A_counter_is_the_acknowledged_amounts_and_any_of_the_others(string history, bool isStrict, string? kind) =>
         Assert.Equal(kind, KindOf(new CounterCheck(isStrict), history));
@@ -96,7 +96,7 @@ public sealed class CheckModelTests
     {
         var parts = step[1..].Split('/');
         var write = new CheckedWrite(Values(parts[0])[0], parts[0], "PUT /a", time) { Replaces = Values(parts.ElementAtOrDefault(1) ?? "") };
-        write.Add(new Attempt($"n{time + 1}", time, time + 0.5, step[0] is '+' ? 200 : null));
+        write.Add(new Attempt($"n{time + 1}", time, time + 0.5, Status: null, IsAcknowledged: step[0] is '+'));
         write.Close();
         return write;
     }

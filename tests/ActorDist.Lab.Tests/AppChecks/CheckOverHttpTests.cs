@@ -24,6 +24,7 @@ public sealed class CheckOverHttpTests : IAsyncDisposable
     private Func<int, string, string[], string> _show = (_, _, values) => $"[{string.Join(',', values)}]";
 
     private int _writeStatus = 204;
+    private string _location = "/carts/4";
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -89,6 +90,31 @@ public sealed class CheckOverHttpTests : IAsyncDisposable
 
         Assert.Contains(reason, failure?.Reason, StringComparison.Ordinal);
         Assert.NotNull(failure?.Answer);
+    }
+
+    [Theory]
+    [InlineData(null, "If it returns a page")]
+    [InlineData(10, null)]
+    public async Task A_read_that_returns_a_page_is_no_loss(int? writesPerKey, string? reason)
+    {
+        _show = (_, _, values) => $"[{string.Join(',', values.Take(10))}]";
+
+        var failure = await TryAsync(Carts with { WritesPerKey = writesPerKey });
+
+        Assert.Equal(reason is null, failure is null);
+        Assert.Contains(reason ?? "", failure?.Reason ?? "", StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("/carts/17", true)]
+    [InlineData("/error", false)]
+    public async Task A_redirect_acknowledges_a_write_only_if_it_is_like_the_first(string location, bool isAcknowledged)
+    {
+        _writeStatus = 302;
+        Assert.Null(await TryAsync(Carts));
+        _location = location;
+
+        Assert.Equal(isAcknowledged, (await _client!.StepAsync(Cancellation)).Write.Acknowledgement is not null);
     }
 
     [Fact]
@@ -165,6 +191,7 @@ public sealed class CheckOverHttpTests : IAsyncDisposable
         {
             values.Enqueue(path[2]);
             http.Response.StatusCode = _writeStatus;
+            http.Response.Headers.Location = _location;
             return Task.CompletedTask;
         }
 

@@ -22,6 +22,8 @@ public sealed class TestPlanTests
     [InlineData(null, "POST /a/{value}", "GET /a/{key}", "Put {key} into")]
     [InlineData(null, "POST /a/{item}", "GET /a", "unknown placeholder {item}")]
     [InlineData("register", "PUT /a/{id} {value}", "GET /a/{id}", "fits only the model set")]
+    [InlineData(null, "POST /a/{guid:guid}/{value}", "GET /a/{guid}", "without a type")]
+    [InlineData(null, "POST /a {value}", "GET /a/{id}", "the server's own IDs")]
     [InlineData("siblings", "PUT /a/{key} {value}", "GET /a/{key}", "{context}")]
     public void A_check_that_could_give_no_verdict_is_rejected(string? model, string? write, string read, string cause)
     {

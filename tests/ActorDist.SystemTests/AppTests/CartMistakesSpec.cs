@@ -25,6 +25,27 @@ public sealed class CartMistakesSpec : IDisposable
         .AssertViolated("(is lost|more than once|was stale|split brain)");
 
     [Fact]
+    public async Task The_simulated_database_does_not_repair_a_journal_that_each_node_has_for_itself() =>
+        (await _carts.SimulateAsync(".", "--env", "ConnectionStrings__Journal=Data Source=journal.db")).AssertViolated("is lost");
+
+    [Fact]
+    public async Task Nor_does_it_repair_snapshots_that_stay_on_their_node()
+    {
+        _carts.Edit("CartHosting.cs", "snapshot-store.plugin = akka.persistence.snapshot-store.sql", "");
+        _carts.Edit("Cart.cs", "SnapshotSuccess>(_ => { });", "SnapshotSuccess>(saved => DeleteMessages(saved.Metadata.SequenceNr));");
+
+        (await _carts.SimulateAsync(".")).AssertViolated("is lost");
+    }
+
+    [Fact]
+    public async Task A_wrong_snapshot_is_found_even_if_it_comes_only_every_hundred_events()
+    {
+        _carts.Edit("Cart.cs", "SnapshotInterval = 5", "SnapshotInterval = 100");
+
+        (await _carts.SimulateAsync(".", "--env", "Mistake=EarlySnapshot")).AssertViolated("is lost");
+    }
+
+    [Fact]
     public async Task The_correct_version_holds_in_the_simulator() => (await _carts.SimulateAsync(".", "--seeds", "4")).AssertHeld();
 
     [Fact]

@@ -112,8 +112,13 @@ internal sealed class TestRun : IDisposable
             .ToDictionary(kind => kind, kind => FaultSchedule.ObstacleTo(kind, _cluster.Members.Count, _cluster.Dependencies.Count));
         if (named?.Where(kind => obstacles[kind] is not null).ToList() is [var unfit, ..])
             throw new TestEndedException($"The fault {FaultSchedule.NameOf(unfit)} cannot be injected, because {obstacles[unfit]}.");
+        if (_settings.Check.Available && (named?.Contains(FaultKind.Partition) is false || _cluster.Members.Count < 3))
+            throw new TestEndedException("--available is checked during the fault partition, which it requires, with three members.");
         if (named is null && SetBuild is not null)
             return [];
+
+        foreach (var (kind, obstacle) in obstacles.Where(each => each.Value is not null))
+            _log.Add("skipped", $"the fault {FaultSchedule.NameOf(kind)}, because {obstacle}");
 
         var kinds = obstacles.Where(each => each.Value is null).Select(each => each.Key).ToList();
         var all = FaultSchedule.Draw(_settings.Seed, kinds, _settings.Rounds, [.. _cluster.Nodes.Select(node => node.Name)], _cluster.Members);
@@ -182,10 +187,14 @@ internal sealed class TestRun : IDisposable
 
     private async Task RequireWholeAsync(string when)
     {
+        var wasBroken = await _cluster.StartEndedAsync();
+        if (wasBroken)
+            _log.Repair("the nodes that had ended were started again");
+
         if (await new ClusterRecovery(_cluster, _cancellation).WaitAsync() is { } obstacle)
             throw await _doctor.ExplainAsync($"The cluster did not recover {when}: {obstacle}.", answer: null);
-        if (_log.Events[^1].What is Story.Fault)
-            _log.Repair("all nodes were Up again");
+        if (wasBroken)
+            _log.Add("cluster", "all nodes are Up again");
     }
 
     /// <summary>A node that ends during the reads may take data with it, so the audit then begins again.</summary>
@@ -235,8 +244,11 @@ internal sealed class TestRun : IDisposable
             .Distinct()
             .ToList();
         _log.Add("clients", $"send {chosen.Count} acknowledged writes again, as if their replies had been lost");
-        await Task.WhenAll(chosen.Select((each, turn) => _client.WriteAsync(each.Write, _client.Nodes[turn % _client.Nodes.Count])));
+        var nodes = _client.Nodes;
+        var answers = await Task.WhenAll(chosen.Select((each, turn) => _client.WriteAsync(each.Write, nodes[turn % nodes.Count])));
         await AuditAsync([.. chosen.Select(each => each.Key).Distinct()], "after the repeated writes");
+        if (!Array.Exists(answers, answer => answer is { IsTransient: false }))
+            throw await _doctor.ExplainAsync("Every write that was sent again failed, so no retry was tested.", answers[0]);
     }
 
     /// <summary>A random fault may be too short to have an effect, so one of each kind is enough.</summary>
@@ -247,7 +259,8 @@ internal sealed class TestRun : IDisposable
 
         var acknowledged = CallSummary.CountsOf(_client.History)["acknowledged"];
         var upgrade = SetBuild is null ? "" : "an upgrade, a rollback and ";
-        return $"{_client.Definition.Model.Claim} {acknowledged} acknowledged writes were read again through every node after "
+        var nodes = _client.Nodes.Count == _cluster.Nodes.Count ? "every node" : string.Join(", ", _client.Nodes.Select(node => node.Name));
+        return $"{_client.Definition.Model.Claim} {acknowledged} acknowledged writes were read again through {nodes} after "
             + $"{upgrade}{faults.Count} {(faults.Count == 1 ? "fault" : "faults")}, and the doctor found no problem.";
     }
 }

@@ -41,7 +41,7 @@ internal sealed class SimulatedAppCluster : IBreakableCluster
     /// <exception cref="TestEndedException">The nodes did not form a cluster.</exception>
     public static async Task<SimulatedAppCluster> StartAsync(ClusterSpec spec)
     {
-        var database = SimulatedDatabase.InstallForDurableJournals();
+        var database = SimulatedDatabase.InstallFor(SharedPlugins.Includes);
         var launcher = new SimulatedLauncher(spec);
         TestedCluster started;
         try

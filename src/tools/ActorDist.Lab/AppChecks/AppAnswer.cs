@@ -11,6 +11,9 @@ internal sealed record AppAnswer(string Node, string Route, int? Status, string 
 {
     private const int ShownLength = 200;
 
+    /// <summary>The target of a redirect.</summary>
+    internal string? Location { get; init; }
+
     internal bool IsSuccess => Status is >= 200 and < 300;
 
     /// <summary>Whether another attempt may succeed.</summary>

@@ -52,7 +52,7 @@ internal sealed class AppCaller : IDisposable
         {
             using var reply = await _http.SendAsync(request, deadline.Token);
             var text = Encoding.UTF8.GetString(await reply.Content.ReadAsByteArrayAsync(deadline.Token));
-            return new AppAnswer(node.Name, $"{route}", (int)reply.StatusCode, text);
+            return new AppAnswer(node.Name, $"{route}", (int)reply.StatusCode, text) { Location = reply.Headers.Location?.ToString() };
         }
         catch (HttpRequestException e) when (e.InnerException is SocketException { SocketErrorCode: SocketError.ConnectionRefused })
         {

@@ -1,10 +1,11 @@
 using System.Diagnostics;
+using System.Text.RegularExpressions;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.AppChecks;
 
 /// <summary>Sends the writes and reads of a check, and records them. It works in real and in virtual time. Thread-safe.</summary>
-internal sealed class CheckClient : IDisposable
+internal sealed partial class CheckClient : IDisposable
 {
     /// <summary>A reply with more values than this is not read after every write, or the run's cost would grow with its square.</summary>
     private const int AlwaysReadValues = 200;
@@ -19,6 +20,7 @@ internal sealed class CheckClient : IDisposable
     private readonly AppCaller _caller;
     private volatile IReadOnlyList<NodeSpec> _nodes = [];
     private int _turn;
+    private string? _firstRedirect;
 
     /// <exception cref="ClusterException">A header is invalid.</exception>
     public CheckClient(CheckDefinition definition, Random random)
@@ -107,7 +109,7 @@ internal sealed class CheckClient : IDisposable
         if (await _caller.SendAsync(node, Definition.Write, write.Placeholders, timeout ?? Timeout) is not { } answer)
             return null;
 
-        var attempt = new Attempt(node.Name, from, Now, answer.Status);
+        var attempt = new Attempt(node.Name, from, Now, answer.Status, IsAcknowledgement(answer));
         write.Add(attempt);
         if (attempt.IsAcknowledged)
             Acknowledged?.Invoke(node.Name);
@@ -136,6 +138,21 @@ internal sealed class CheckClient : IDisposable
     }
 
     public void Dispose() => _caller.Dispose();
+
+    /// <summary>The parts of an address that differ between writes: its host, and numbers and GUIDs.</summary>
+    [GeneratedRegex(@"^https?://[^/]+|[0-9a-fA-F-]*[0-9][0-9a-fA-F-]*", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Variable();
+
+    /// <summary>A web form acknowledges with a redirect, but may redirect to an error page too. The first write shows which is which.</summary>
+    private bool IsAcknowledgement(AppAnswer answer)
+    {
+        if (!answer.IsSuccess && answer.Status is not (302 or 303))
+            return false;
+
+        var target = answer.IsSuccess ? "" : $"to {Variable().Replace(answer.Location ?? "", "")}";
+        _firstRedirect ??= target;
+        return answer.IsSuccess || string.Equals(target, _firstRedirect, StringComparison.Ordinal);
+    }
 
     private async Task<AppAnswer> RetryAsync(Func<Task<AppAnswer>> call, CancellationToken stop)
     {

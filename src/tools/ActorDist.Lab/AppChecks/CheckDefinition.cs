@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using ActorDist.Harness.Applications;
 using ActorDist.Lab.AppChecks.Models;
 using ActorDist.Lab.Applications;
@@ -6,9 +7,12 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.AppChecks;
 
 /// <summary>A <see cref="CheckPlan"/> that is complete and can be checked.</summary>
-internal sealed class CheckDefinition
+internal sealed partial class CheckDefinition
 {
     public const string Example = "--write \"POST /carts/{key}/items/{value}\" --read \"GET /carts/{key}\"";
+
+    /// <summary>Just past a snapshot interval of 100, which is common.</summary>
+    public const int DefaultWritesPerKey = 115;
 
     /// <exception cref="ClusterException">The plan lacks something, or no verdict could follow from it.</exception>
     public CheckDefinition(CheckPlan plan)
@@ -41,6 +45,8 @@ internal sealed class CheckDefinition
     /// <summary>Whether the read selects an entity. Otherwise all writes go to the same one.</summary>
     public bool HasKeys => Mentions(Read, "key") || Mentions(Read, "guid");
 
+    public int WritesPerKey => Plan.WritesPerKey ?? DefaultWritesPerKey;
+
     public bool HasValue => Mentions(Write, "value");
 
     /// <summary>Whether the application can recognize a write that it has already applied.</summary>
@@ -62,8 +68,14 @@ internal sealed class CheckDefinition
     private static bool Mentions(string text, string name) =>
         text.Replace($"{{{{{name}}}}}", "", StringComparison.Ordinal).Contains($"{{{name}}}", StringComparison.Ordinal);
 
+    [GeneratedRegex(@"\{\w+:\w+\}", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Constraint();
+
     private void RequireKnownPlaceholders()
     {
+        if (Constraint().Match($"{Write.Path} {Read.Path}") is { Success: true } constrained)
+            throw new ClusterException($"{constrained.Value} is not a placeholder. Use {{key}}, {{guid}}, {{value}} or {{id}}, without a type.");
+
         var names = new CheckNames(new Random(0));
         var values = names.OfWrite(names.OfKey(0), number: 1, value: 1, context: null);
         _ = Write.Fill(values);
@@ -79,6 +91,8 @@ internal sealed class CheckDefinition
             throw new ClusterException($"The read '{Read}' must select an entity with {{key}} or {{guid}}, or a write with {{id}}.");
         if (HasKeys && !Mentions(Write, "key") && !Mentions(Write, "guid"))
             throw new ClusterException($"The read selects a key, but the write '{Write}' does not. Put {{key}} into its path or body.");
+        if (Mentions(Read, "id") && !HasId)
+            throw new ClusterException($"The read selects an {{id}}, which '{Write}' does not send. The lab cannot use the server's own IDs.");
 
         var hasOtherMark = Model is SetCheck && (HasId || Plan.Expect is not null);
         if (!HasValue && Model is not CounterCheck && !hasOtherMark)
@@ -93,6 +107,8 @@ internal sealed class CheckDefinition
             throw new ClusterException("expect applies only to the model set, and must not be empty.");
         if (Plan.Occurrences < 1)
             throw new ClusterException($"occurrences must be at least 1; it is {Plan.Occurrences}.");
+        if (Plan.WritesPerKey < 2)
+            throw new ClusterException($"writesPerKey must be at least 2; it is {Plan.WritesPerKey}.");
         if (Model is SiblingCheck && (Plan.Context is null || !Mentions(Write, "context") || !HasKeys))
             throw new ClusterException("The model siblings requires {key}, {context} in the write, and context, which names its field.");
     }

@@ -8,8 +8,8 @@ internal sealed class CheckHistory(CheckDefinition definition, Random random)
     /// <summary>Enough keys to reach the shards of every node, and few enough that writes to one key overlap.</summary>
     public const int ActiveKeys = 6;
 
-    /// <summary>A key then retires. That keeps replies and counterexamples short, and leaves old entities for later faults to lose.</summary>
-    private const int WritesPerKey = 12;
+    /// <summary>All keys but the first then retire. That keeps counterexamples short, and leaves old entities for later faults.</summary>
+    public const int ShortKeyWrites = 12;
 
     /// <summary>A write passes on the context of one of the last few reads, so that some writes have not seen each other.</summary>
     private const int RecentReads = 3;
@@ -90,8 +90,8 @@ internal sealed class CheckHistory(CheckDefinition definition, Random random)
     private CheckedKey ActiveKey(int number, long value)
     {
         var slot = definition.HasKeys ? number % ActiveKeys : 0;
-        var isRetired = definition.HasKeys && _active[slot]?.Writes.Count >= WritesPerKey;
-        if (isRetired)
+        var limit = _active[slot] == _keys.FirstOrDefault() ? definition.WritesPerKey : Math.Min(ShortKeyWrites, definition.WritesPerKey);
+        if (definition.HasKeys && _active[slot]?.Writes.Count >= limit)
             _active[slot] = null;
         return _active[slot] ??= Add(number, value);
     }

@@ -41,9 +41,5 @@ internal sealed class CheckedWrite(long value, string label, string route, doubl
     public void Close() => _isClosed = true;
 }
 
-/// <summary>One call that a node may have received. Its status is null if there was no answer.</summary>
-internal sealed record Attempt(string Node, double From, double To, int? Status)
-{
-    /// <summary>A web form acknowledges with a redirect. After any other status, the write may or may not have happened.</summary>
-    public bool IsAcknowledged => Status is (>= 200 and < 300) or 302 or 303;
-}
+/// <summary>One call that a node may have received. Without an acknowledgement, the write may or may not have happened.</summary>
+internal sealed record Attempt(string Node, double From, double To, int? Status, bool IsAcknowledged);

@@ -26,7 +26,10 @@ internal sealed partial class ReplyReader(CheckDefinition definition, CheckHisto
             return [];
 
         var perCopy = definition.Plan.Occurrences ?? 1;
-        return [.. CountsIn(text, key).SelectMany(count => Enumerable.Repeat(count.Key, (count.Value + perCopy - 1) / perCopy))];
+        var counts = CountsIn(text, key).ToList();
+        if (counts.Exists(count => count.Value % perCopy != 0))
+            throw new FormatException($"The reply does not show every value {perCopy} times. Use --field instead of --occurrences.");
+        return [.. counts.SelectMany(count => Enumerable.Repeat(count.Key, count.Value / perCopy))];
     }
 
     /// <exception cref="FormatException">The reply is not JSON.</exception>

@@ -30,6 +30,9 @@ internal sealed record CheckPlan
     /// <summary>How often a correct reply shows each value. The default is once.</summary>
     public int? Occurrences { get; init; }
 
+    /// <summary>The most writes that one key gets. Lower it if an entity has a limit, or if a read returns only a page.</summary>
+    public int? WritesPerKey { get; init; }
+
     /// <summary>For siblings: the JSON field of a read's reply that a write passes on as <c>{context}</c>.</summary>
     public string? Context { get; init; }
 
@@ -59,6 +62,7 @@ internal sealed record CheckPlan
             Field = Field ?? inherited.Field,
             Expect = Expect ?? inherited.Expect,
             Occurrences = Occurrences ?? inherited.Occurrences,
+            WritesPerKey = WritesPerKey ?? inherited.WritesPerKey,
             Context = Context ?? inherited.Context,
             Retry = Retry || inherited.Retry,
             Strict = Strict || inherited.Strict,

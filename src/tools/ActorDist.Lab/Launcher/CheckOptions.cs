@@ -51,6 +51,13 @@ internal sealed class CheckOptions
     private readonly Option<int?> _occurrences = BoundedOption.Optional(
         "--occurrences", "How often a correct reply shows each value, as a page may in a link and its text. Default: 1.", 1, 100);
 
+    private readonly Option<int?> _writesPerKey = BoundedOption.Optional(
+        "--writes-per-key",
+        "The most writes that one key gets. The first key gets nearly all of them before any fault, to reach its snapshots. "
+            + $"Default: {CheckDefinition.DefaultWritesPerKey}.",
+        2,
+        10_000);
+
     private readonly Option<string?> _context = new("--context")
     {
         Description = "For siblings: the JSON field of a read's reply that a write passes on as {context}, such as a vector clock.",
@@ -67,7 +74,8 @@ internal sealed class CheckOptions
         Description = "A stale read of a set or a counter is a violation. Default: a read may lag for a while.",
     };
 
-    public IReadOnlyList<Option> All => [_write, _read, _model, _body, _headers, _field, _expect, _occurrences, _context, _retry, _strict];
+    public IReadOnlyList<Option> All =>
+        [_write, _read, _model, _body, _headers, _field, _expect, _occurrences, _writesPerKey, _context, _retry, _strict];
 
     public CheckPlan Read(ParseResult parsed) => new()
     {
@@ -79,6 +87,7 @@ internal sealed class CheckOptions
         Field = parsed.GetValue(_field),
         Expect = parsed.GetValue(_expect),
         Occurrences = parsed.GetValue(_occurrences),
+        WritesPerKey = parsed.GetValue(_writesPerKey),
         Context = parsed.GetValue(_context),
         Retry = parsed.GetValue(_retry),
         Strict = parsed.GetValue(_strict),

@@ -41,6 +41,9 @@ internal sealed class CounterCheck(bool isStrict) : ICheckModel
             return new Violation(ViolationKind.Lost, $"An acknowledged write is lost: {finding}", [.. StepsOf(suspect), step]);
         }
 
+        if (total < sent.Sum(group => group.Sum(write => write.Value)))
+            return new Violation(ViolationKind.Lost, $"An acknowledged write is lost, or one was applied again: {finding}", [step]);
+
         var resent = key.Writes.Where(write => write.Attempts.Count > 1 && write.Value <= total - certain).MaxBy(write => write.From);
         return new Violation(ViolationKind.Repeated, $"A write was applied more than once: {finding}", [.. StepsOf(resent), step]);
     }

@@ -39,7 +39,8 @@ internal sealed class RegisterCheck : ICheckModel
         var wasResent = writes.Exists(write => write.Attempts.Count > 1);
         var isGone = key.FinalReads.Count > 0 && key.FinalReads.All(read => read.Values.SequenceEqual(stale.Values));
         var kind = isGone && !wasResent ? ViolationKind.Lost : ViolationKind.Stale;
-        return new Violation(kind, $"A read does not have the latest write: {Describe(key, stale)}.", steps);
+        var cause = wasResent ? " A retried write takes effect twice, unless the application recognizes its {id}." : "";
+        return new Violation(kind, $"A read does not have the latest write: {Describe(key, stale)}.{cause}", steps);
     }
 
     private static string Show(CheckedRead read) => read.Values.Count == 0 ? "no value" : string.Join(" and ", read.Values);
