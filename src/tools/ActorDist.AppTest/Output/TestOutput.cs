@@ -5,6 +5,7 @@ using ActorDist.Harness.Commands;
 using ActorDist.Harness.Reports;
 using ActorDist.Harness.Runs;
 using ActorDist.Harness.Verdicts;
+using ActorDist.Lab.Following;
 using ActorDist.Management.Commands;
 
 namespace ActorDist.AppTest.Output;
@@ -48,6 +49,11 @@ internal sealed class TestOutput(RunRecord blank, RepeatCommand repeat, string f
 
     private static string Word(Verdict verdict) => $"{verdict}".ToLowerInvariant();
 
+    /// <summary>It is there from the player's first frame on.</summary>
+    private static IEnumerable<Mark> DiagramOf(TestResult result) => result.Messages.Count == 0
+        ? []
+        : [new Mark(0, MarkKind.Sequence, "The messages of that write", Detail: RequestTrace.BlindSpots) { Rows = result.Messages }];
+
     private RunRecord RecordOf(TestSettings settings, TestResult result) => blank with
     {
         Seed = settings.Seed,
@@ -59,7 +65,7 @@ internal sealed class TestOutput(RunRecord blank, RepeatCommand repeat, string f
         Counts = result.Counts,
         Events = result.Events,
         Faults = result.Faults,
-        Marks = result.Calls,
+        Marks = [.. result.Calls, .. DiagramOf(result)],
     };
 
     private void PrintJson(TestSettings settings, TestResult result, string report)
@@ -70,6 +76,7 @@ internal sealed class TestOutput(RunRecord blank, RepeatCommand repeat, string f
             result.Reason,
             result.Kind,
             Story = result.Story.Select(step => new { step.Seconds, Who = step.What, Text = step.Detail }),
+            result.Messages,
             result.Details,
             settings.Seed,
             result.Counts,

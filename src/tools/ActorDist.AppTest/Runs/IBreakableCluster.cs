@@ -17,6 +17,9 @@ internal interface IBreakableCluster
     /// <summary>The names of the databases and other servers to which a node's link can be broken.</summary>
     IReadOnlyList<string> Dependencies { get; }
 
+    /// <summary>The header that makes the nodes record the messages of a numbered request, or null if they do not.</summary>
+    string? FollowHeader => null;
+
     /// <summary>It does nothing if the node has already ended. The same holds for a stop and a pause.</summary>
     Task KillAsync(string node);
 

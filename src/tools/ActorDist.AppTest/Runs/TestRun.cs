@@ -32,12 +32,17 @@ internal sealed class TestRun : IDisposable
     private readonly HashSet<FaultKind> _proven = [];
     private double _auditedAt;
 
-    public TestRun(IBreakableCluster cluster, TestSettings settings, Random random, Action<RunEvent> progress, CancellationToken cancellation)
+    public TestRun(
+        IBreakableCluster cluster, TestSettings settings, Random random, Action<RunEvent> progress, CancellationToken cancellation)
     {
         _cluster = cluster;
         _settings = settings;
         _cancellation = cancellation;
-        _client = new CheckClient(new CheckDefinition(settings.Check), random) { Timeout = settings.Timeout };
+        _client = new CheckClient(new CheckDefinition(settings.Check), random)
+        {
+            Timeout = settings.Timeout,
+            SerialHeader = cluster.FollowHeader,
+        };
         _log = new TestLog(_client, progress);
         _doctor = new DoctorVisits(cluster, cancellation);
     }
@@ -59,6 +64,7 @@ internal sealed class TestRun : IDisposable
                 Kind = e.Violation?.Kind,
                 Story = StoryOf(e.Violation),
                 Details = e.Details,
+                Attempts = e.Violation?.Write?.Attempts ?? [],
             };
         }
 

@@ -1,6 +1,7 @@
 using ActorDist.AppTest.Runs;
 using ActorDist.Cluster.Faults.Links;
 using ActorDist.Harness.Processes;
+using ActorDist.Lab.Following;
 using ActorDist.Simulation.Networking;
 using ActorDist.Testbed;
 using ActorDist.Testbed.Processes;
@@ -32,6 +33,10 @@ internal sealed class SimulatedAppCluster : IBreakableCluster
     }
 
     public ClusterSpec Spec { get; }
+
+    public SimulatedTraces Traces => _launcher.Traces;
+
+    public string FollowHeader => TraceKey.Header;
 
     /// <summary>The routes have been tried by the time this is asked, so an application with a journal has stored an event.</summary>
     public IReadOnlyList<string> Dependencies => _database.StoredEvents > 0 ? [Database] : [];

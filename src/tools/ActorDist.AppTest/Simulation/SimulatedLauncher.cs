@@ -8,11 +8,13 @@ using ActorDist.Harness.Processes;
 using ActorDist.Simulation;
 using ActorDist.Testbed;
 using ActorDist.Testbed.Processes;
+using ActorDist.Testbed.Simulation;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Hosting;
 using agent::ActorDist.Agent;
 using agent::ActorDist.Agent.AkkaBindings;
+using agent::ActorDist.Agent.Tapping;
 using AgentSettings = agent::ActorDist.Harness.Applications.AgentSettings;
 using AkkaCluster = Akka.Cluster.Cluster;
 
@@ -26,13 +28,22 @@ internal sealed class SimulatedLauncher : IObserver<DiagnosticListener>, IObserv
     private readonly Dictionary<string, HostInterceptor> _interceptors = new(StringComparer.Ordinal);
     private readonly Dictionary<string, AgentSettings> _unjoined = new(StringComparer.Ordinal);
 
+    /// <summary>Create it after the simulated database, and before any node starts.</summary>
     public SimulatedLauncher(ClusterSpec spec)
     {
+        Traces = new SimulatedTraces(spec);
+        MessageHooks.Install();
+        LabHocon.Install();
+        if (RewrittenAkka.IsLoaded)
+            ActorSystems.Created += Traces.Attach;
+
         _spec = spec;
         _program = Assembly.Load(Path.GetFileNameWithoutExtension(spec.App!.Builds[0].Assembly));
         Directory.CreateDirectory(Path.Combine(Simulator.WorkingDirectory, AppSpec.SharedFolder));
         DiagnosticListener.AllListeners.Subscribe(this);
     }
+
+    public SimulatedTraces Traces { get; }
 
     public SimulatedProgram ProgramOf(HostedNode tested)
     {
@@ -45,20 +56,20 @@ internal sealed class SimulatedLauncher : IObserver<DiagnosticListener>, IObserv
         launch.SetVariables(variables);
         var settings = JsonSerializer.Deserialize<AgentSettings>(variables[AgentSettings.Variable]!)!;
         var self = new ClusterFile.Node(node.Name, node.Host, node.Port, node.HttpPort, node.PbmPort, node.AppPort!.Value);
-        _interceptors[node.Name] = new HostInterceptor((akka, _) => Configure(akka), new KestrelEndpoints(self, settings.ChosenUrls));
+        var endpoints = new KestrelEndpoints(self, settings.ChosenUrls);
+        _interceptors[node.Name] = new HostInterceptor((akka, _) => Configure(akka), endpoints, Traces.PickerFor(node.Name));
 
         var program = new SimulatedProgram(_program, launch.Arguments) { ContentRoot = build.Content };
         foreach (var (name, value) in variables.Where(variable => variable.Key is not ("HOME" or "HOSTNAME" or "TMPDIR")))
             program.Environment[name] = value!;
-        program.Environment[AgentSettings.HoconVariable] = NodeOverrides.Of(settings, self, system: null, own: null);
+        program.Environment[AgentSettings.HoconVariable] = Overrides(system: null, own: null);
         _unjoined[node.Name] = settings;
         return program;
 
-        void Configure(AkkaConfigurationBuilder akka)
-        {
-            var overrides = NodeOverrides.Of(settings, self, HostedSystemName.Of(akka), akka.Configuration.GetOrElse(Config.Empty));
-            akka.AddHocon(overrides, HoconAddMode.Prepend);
-        }
+        void Configure(AkkaConfigurationBuilder akka) =>
+            akka.AddHocon(Overrides(HostedSystemName.Of(akka), akka.Configuration.GetOrElse(Config.Empty)), HoconAddMode.Prepend);
+
+        string Overrides(string? system, Config? own) => $"{LabHocon.Marker} = on\n{NodeOverrides.Of(settings, self, system, own)}";
     }
 
     /// <summary>Without Akka.Hosting, the seeds' addresses are known only once the actor system has a name.</summary>

@@ -16,6 +16,7 @@ internal static class SimulatedScenario
             var cluster = await SimulatedAppCluster.StartAsync(request.Cluster);
             using var run = new TestRun(cluster, request.Settings, new Random(request.Settings.Seed), Report, CancellationToken.None);
             result = await run.RunAsync();
+            result = result with { Messages = cluster.Traces.DiagramOf(result.Attempts, result.Story) };
         }
         catch (TestEndedException e)
         {

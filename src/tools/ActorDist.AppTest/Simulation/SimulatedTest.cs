@@ -34,7 +34,7 @@ internal sealed class SimulatedTest
         _spec = spec;
         _build = spec.App!.Builds[0];
         var runtime = Task.Run(() => PrivateRuntime.Prepare(RuntimeCache));
-        _program = SimulatedBuild.Prepare(_build);
+        _program = SimulatedBuild.Prepare(_build, spec.App.KeepsStockAkka);
         _runtime = runtime.GetAwaiter().GetResult();
     }
 

@@ -34,7 +34,8 @@ internal sealed class AppCaller : IDisposable
     }
 
     /// <summary>Null if the node does not listen, in which case it has certainly not received the call.</summary>
-    public async Task<AppAnswer?> SendAsync(NodeSpec node, AppRoute template, IReadOnlyDictionary<string, string> values, TimeSpan timeout)
+    public async Task<AppAnswer?> SendAsync(
+        NodeSpec node, AppRoute template, IReadOnlyDictionary<string, string> values, TimeSpan timeout, params string[][] moreHeaders)
     {
         var route = template.Fill(values);
         using var request = new HttpRequestMessage(route.Method, $"{node.AppHttp!.GetLeftPart(UriPartial.Authority)}{route.Path}");
@@ -44,7 +45,7 @@ internal sealed class AppCaller : IDisposable
         // If a connection closes before any answer, .NET silently repeats a request that has no content.
         if (!route.IsRead)
             request.Content ??= new ByteArrayContent([]);
-        foreach (var header in _headers)
+        foreach (var header in _headers.Concat(moreHeaders))
             SetHeader(request, header[0], Placeholders.Fill(header[1], values));
 
         using var deadline = new CancellationTokenSource(timeout);

@@ -20,6 +20,7 @@ internal sealed partial class CheckClient : IDisposable
     private readonly AppCaller _caller;
     private volatile IReadOnlyList<NodeSpec> _nodes = [];
     private int _turn;
+    private long _attempts;
     private string? _firstRedirect;
 
     /// <exception cref="ClusterException">A header is invalid.</exception>
@@ -45,6 +46,9 @@ internal sealed partial class CheckClient : IDisposable
 
     /// <summary>How long a call may take.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>The header in which each write carries its <see cref="Attempt.Serial"/>, or null for none.</summary>
+    public string? SerialHeader { get; init; }
 
     /// <summary>The nodes that take turns.</summary>
     public IReadOnlyList<NodeSpec> Nodes
@@ -106,10 +110,12 @@ internal sealed partial class CheckClient : IDisposable
     public async Task<AppAnswer?> WriteAsync(CheckedWrite write, NodeSpec node, TimeSpan? timeout = null)
     {
         var from = Now;
-        if (await _caller.SendAsync(node, Definition.Write, write.Placeholders, timeout ?? Timeout) is not { } answer)
+        var serial = Interlocked.Increment(ref _attempts);
+        string[][] numbering = SerialHeader is null ? [] : [[SerialHeader, $"{serial}"]];
+        if (await _caller.SendAsync(node, Definition.Write, write.Placeholders, timeout ?? Timeout, numbering) is not { } answer)
             return null;
 
-        var attempt = new Attempt(node.Name, from, Now, answer.Status, IsAcknowledgement(answer));
+        var attempt = new Attempt(node.Name, from, Now, answer.Status, IsAcknowledgement(answer)) { Serial = serial };
         write.Add(attempt);
         if (attempt.IsAcknowledged)
             Acknowledged?.Invoke(node.Name);

@@ -42,4 +42,8 @@ internal sealed class CheckedWrite(long value, string label, string route, doubl
 }
 
 /// <summary>One call that a node may have received. Without an acknowledgement, the write may or may not have happened.</summary>
-internal sealed record Attempt(string Node, double From, double To, int? Status, bool IsAcknowledged);
+internal sealed record Attempt(string Node, double From, double To, int? Status, bool IsAcknowledged)
+{
+    /// <summary>Unique among the attempts of a run.</summary>
+    public long Serial { get; init; }
+}

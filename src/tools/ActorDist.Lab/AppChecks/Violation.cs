@@ -11,6 +11,9 @@ internal sealed record Violation(ViolationKind Kind, string Sentence, IReadOnlyL
     /// <summary>How many writes are known to be affected in this way.</summary>
     public int Count { get; init; } = 1;
 
+    /// <summary>The write that it is about, if one is known.</summary>
+    public CheckedWrite? Write { get; init; }
+
     /// <summary>The last time at which all was well, if that is after the first step. Earlier faults cannot be the cause.</summary>
     public double? WellAt { get; init; }
 }

@@ -1,3 +1,4 @@
+using ActorDist.Harness.Runs;
 using ActorDist.Verification.Workloads.Counters;
 
 namespace ActorDist.Lab.AppChecks.Models;
@@ -38,16 +39,22 @@ internal sealed class CounterCheck(bool isStrict) : ICheckModel
         if (total < certain)
         {
             var suspect = sent[true].Where(write => write.Value <= certain - total).MaxBy(write => write.Acknowledgement!.To);
-            return new Violation(ViolationKind.Lost, $"An acknowledged write is lost: {finding}", [.. StepsOf(suspect), step]);
+            return new Violation(ViolationKind.Lost, $"An acknowledged write is lost: {finding}", [.. StepsOf(suspect), step])
+            {
+                Write = suspect,
+            };
         }
 
         if (total < sent.Sum(group => group.Sum(write => write.Value)))
             return new Violation(ViolationKind.Lost, $"An acknowledged write is lost, or one was applied again: {finding}", [step]);
 
         var resent = key.Writes.Where(write => write.Attempts.Count > 1 && write.Value <= total - certain).MaxBy(write => write.From);
-        return new Violation(ViolationKind.Repeated, $"A write was applied more than once: {finding}", [.. StepsOf(resent), step]);
+        return new Violation(ViolationKind.Repeated, $"A write was applied more than once: {finding}", [.. StepsOf(resent), step])
+        {
+            Write = resent,
+        };
     }
 
     /// <summary>A total does not say which write is wrong, so the story shows the latest one that could be.</summary>
-    private static IEnumerable<Harness.Runs.RunEvent> StepsOf(CheckedWrite? suspect) => suspect is null ? [] : Story.Of(suspect);
+    private static IEnumerable<RunEvent> StepsOf(CheckedWrite? suspect) => suspect is null ? [] : Story.Of(suspect);
 }

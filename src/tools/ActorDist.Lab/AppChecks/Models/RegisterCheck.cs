@@ -40,7 +40,10 @@ internal sealed class RegisterCheck : ICheckModel
         var isGone = key.FinalReads.Count > 0 && key.FinalReads.All(read => read.Values.SequenceEqual(stale.Values));
         var kind = isGone && !wasResent ? ViolationKind.Lost : ViolationKind.Stale;
         var cause = wasResent ? " A retried write takes effect twice, unless the application recognizes its {id}." : "";
-        return new Violation(kind, $"A read does not have the latest write: {Describe(key, stale)}.{cause}", steps);
+        return new Violation(kind, $"A read does not have the latest write: {Describe(key, stale)}.{cause}", steps)
+        {
+            Write = writes.MaxBy(write => write.Value),
+        };
     }
 
     private static string Show(CheckedRead read) => read.Values.Count == 0 ? "no value" : string.Join(" and ", read.Values);

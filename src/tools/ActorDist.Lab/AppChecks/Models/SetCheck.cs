@@ -81,6 +81,7 @@ internal sealed class SetCheck(bool isStrict) : ICheckModel
             [.. Story.Of(write), Story.Of(first.Read, key.Route, $"with {write.Label} {first.Times} times")])
         {
             Count = repeats.Count,
+            Write = write,
         };
     }
 
@@ -112,6 +113,10 @@ internal sealed class SetCheck(bool isStrict) : ICheckModel
         steps.Add(Story.Of(miss, key.Route, $"without {write.Label}"));
 
         var subject = isAcknowledged ? "An acknowledged write" : "A write that a read had shown";
-        return new Violation(ViolationKind.Lost, $"{subject} is lost: {key.Route} lacks {write.Label}.", steps) { WellAt = shown?.To };
+        return new Violation(ViolationKind.Lost, $"{subject} is lost: {key.Route} lacks {write.Label}.", steps)
+        {
+            Write = write,
+            WellAt = shown?.To,
+        };
     }
 }

@@ -52,7 +52,10 @@ internal sealed class SiblingCheck : ICheckModel
             }));
             return new Violation(
                 kind, $"{finding}. {key.Route} returned {Show(read.Values)}.",
-                [.. steps, Story.Of(read, key.Route, $"with {Show(read.Values)}")]);
+                [.. steps, Story.Of(read, key.Route, $"with {Show(read.Values)}")])
+            {
+                Write = writes.LastOrDefault(),
+            };
         }
 
         bool IsShown(CheckedWrite write) => read.Values.Contains(write.Value);
