@@ -3,7 +3,7 @@ using Akka.DistributedData;
 
 namespace Carts;
 
-/// <summary>The carts of <see cref="Mistake.LocalWrite"/>. Gossip takes an item to the other nodes only after it was acknowledged.</summary>
+/// <summary>The carts of <see cref="Mistake.LocalWrite"/>. Only later gossip takes an item to the other nodes.</summary>
 public sealed class ReplicatedCarts : ReceiveActor
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);

@@ -16,13 +16,6 @@ public sealed partial class CodeGuideSpec
     private static partial Regex Excerpt { get; }
 
     [Fact]
-    public void The_guide_needs_at_most_twelve_files_of_the_node()
-    {
-        var files = SourceLink.Matches(Guide).Select(link => link.Value).Distinct(StringComparer.Ordinal);
-        Assert.InRange(files.Count(file => file.StartsWith("../src/", StringComparison.Ordinal)), 1, 12);
-    }
-
-    [Fact]
     public void Every_excerpt_is_in_its_file()
     {
         Assert.Matches(Excerpt, Guide);

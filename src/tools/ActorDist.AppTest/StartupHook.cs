@@ -5,7 +5,7 @@ using System.Runtime.Loader;
 using ActorDist.Simulation.Running;
 using ActorDist.Testbed.Simulation;
 
-/// <summary>Turns a process of the application into a simulation. The runtime calls it before Main, which only simulated machines run.</summary>
+/// <summary>Turns a process of the application into a simulation. Only the simulated machines then run its Main.</summary>
 [SuppressMessage("Design", "MA0047", Justification = "The runtime requires this name, outside any namespace.")]
 internal static class StartupHook
 {

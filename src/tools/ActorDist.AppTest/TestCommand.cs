@@ -95,7 +95,8 @@ internal sealed class TestCommand(TestOptions options, ParseResult parsed, strin
             spec.App!.Name, new CheckDefinition(settings.Check).Model.Claim, isSimulated ? Worlds.Simulated : Worlds.Processes,
             settings.Seed, Command: "", began, [.. spec.Nodes.Select(node => node.Name)], Settings: [], Verdict.Unknown, Reason: null,
             new Dictionary<string, long>(StringComparer.Ordinal), Events: [], Phases: [], Faults: [], Availability: []);
-        var output = new TestOutput(blank, new RepeatCommand(TestOptions.Typed(parsed)), Path.GetFullPath(folder), parsed.GetValue(options.Json));
+        var repeat = new RepeatCommand(TestOptions.Typed(parsed));
+        var output = new TestOutput(blank, repeat, Path.GetFullPath(folder), parsed.GetValue(options.Json));
         GitIgnore.CreateFolder(folder);
         OutputFolder.Delete(output.Logs);
         OutputFolder.Claim(output.Logs);
@@ -112,7 +113,8 @@ internal sealed class TestCommand(TestOptions options, ParseResult parsed, strin
         return await AppBuilds.CompileAsync(app with { Builds = builds }, cancellation);
     }
 
-    private async Task<(TestSettings Settings, TestResult Result)> RunProcessesAsync(ProcessTest test, TestSettings first, int seeds, string logs)
+    private async Task<(TestSettings Settings, TestResult Result)> RunProcessesAsync(
+        ProcessTest test, TestSettings first, int seeds, string logs)
     {
         for (var index = 0; ; index++)
         {

@@ -40,7 +40,8 @@ public sealed class CheckModelTests
     [InlineData("+1 +2 r1 f2", "Stale")]
     [InlineData("+1 ?2 r2 r1 f2", "Stale")]
     [InlineData("+1 +2 f1,2", "Wrong")]
-    public void A_register_returns_the_latest_write(string history, string? kind) => Assert.Equal(kind, KindOf(new RegisterCheck(), history));
+    public void A_register_returns_the_latest_write(string history, string? kind) =>
+        Assert.Equal(kind, KindOf(new RegisterCheck(), history));
 
     [Theory]
     [InlineData("+2 +5 f7", false, null)]
@@ -76,7 +77,7 @@ public sealed class CheckModelTests
 
         Assert.Equal("An acknowledged write is lost: GET /a lacks 2.", lost.Sentence);
         Assert.Equal(
-            ["n2 acknowledged the write of 2 (PUT /a)", "n2 was killed, 40 ms later", "n3 answered GET /a without 2"],
+            ["n2 acknowledged the write of 2 (PUT /a)", "n2 was killed 40 ms later", "n3 answered GET /a without 2"],
             story.Select(step => step.Detail),
             StringComparer.Ordinal);
     }
@@ -87,7 +88,8 @@ public sealed class CheckModelTests
     {
         var steps = history.Split(' ').Index().ToLookup(step => step.Item[0] is '+' or '?');
         var reads = steps[false].ToLookup(
-            step => step.Item[0] is 'f', step => new CheckedRead($"n{step.Index + 1}", step.Index, step.Index + 0.5, Values(step.Item[1..])));
+            step => step.Item[0] is 'f',
+            step => new CheckedRead($"n{step.Index + 1}", step.Index, step.Index + 0.5, Values(step.Item[1..])));
         var writes = steps[true].Select(step => Write(step.Index, step.Item));
         return new AuditedKey("GET /a", [.. writes], [.. reads[false]], [.. reads[true]], reads[true].First().From);
     }
@@ -95,7 +97,8 @@ public sealed class CheckModelTests
     private static CheckedWrite Write(int time, string step)
     {
         var parts = step[1..].Split('/');
-        var write = new CheckedWrite(Values(parts[0])[0], parts[0], "PUT /a", time) { Replaces = Values(parts.ElementAtOrDefault(1) ?? "") };
+        var seen = Values(parts.ElementAtOrDefault(1) ?? "");
+        var write = new CheckedWrite(Values(parts[0])[0], parts[0], "PUT /a", time) { Replaces = seen };
         write.Add(new Attempt($"n{time + 1}", time, time + 0.5, Status: null, IsAcknowledged: step[0] is '+'));
         write.Close();
         return write;

@@ -58,7 +58,8 @@ public sealed class CheckOverHttpTests : IAsyncDisposable
     public async Task One_node_with_a_wrong_answer_is_enough_to_fail_an_audit(string answer, string expected)
     {
         Assert.Null(await TryAsync(Carts));
-        _show = (node, _, values) => (node == 2 ? answer : "[VALUES]").Replace("VALUES", string.Join(',', values), StringComparison.Ordinal);
+        _show = (node, _, values) =>
+            (node == 2 ? answer : "[VALUES]").Replace("VALUES", string.Join(',', values), StringComparison.Ordinal);
 
         var audit = await AuditAsync();
 

@@ -51,7 +51,8 @@ public sealed class TestPlanTests
             var faults = FaultSchedule.Draw(seed, FaultSchedule.Default, rounds: 1, Nodes, Nodes);
 
             Assert.Equal(FaultSchedule.Default, faults.Select(fault => fault.Kind).Distinct().Order());
-            Assert.Equal(Nodes, faults.Where(fault => fault.Kind == FaultKind.Kill).Select(fault => fault.Node).Order(StringComparer.Ordinal));
+            var killed = faults.Where(fault => fault.Kind == FaultKind.Kill).Select(fault => fault.Node);
+            Assert.Equal(Nodes, killed.Order(StringComparer.Ordinal), StringComparer.Ordinal);
             Assert.Equal(faults, FaultSchedule.Draw(seed, FaultSchedule.Default, rounds: 1, Nodes, Nodes));
             orders.Add(string.Join(' ', faults.Select(fault => fault.Kind)));
         }
@@ -89,7 +90,8 @@ public sealed class TestPlanTests
         var command = new RepeatCommand(
         [
             ("--write", "POST /a/{value}?token=secret"), ("--read", "POST /search {\"key\": \"secret\"}"), ("--header", "Key: secret"),
-            ("--env", "Password=secret"), ("--body", "secret"), ("--arg", "secret"), ("--set", "a=secret"), ("--retry", null), ("--seeds", "9"),
+            ("--env", "Password=secret"), ("--body", "secret"), ("--arg", "secret"), ("--set", "a=secret"), ("--retry", null),
+            ("--seeds", "9"),
         ]);
         var settings = new TestSettings(new CheckPlan(), Seed: 7, Rounds: 1, Rate: 1, TimeSpan.Zero) { Only = [2, 5] };
 

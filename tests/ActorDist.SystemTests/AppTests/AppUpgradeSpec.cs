@@ -38,13 +38,13 @@ public sealed class AppUpgradeSpec : IDisposable
         Assert.Contains("AddItem.v2", run.Details, StringComparison.Ordinal);
     }
 
-    /// <summary>The new event never travels between nodes, and the new build reads the old ones. Only the rollback shows the fault.</summary>
+    /// <summary>The new event never travels between nodes, so only a cart that moves to the old build shows the fault.</summary>
     [Fact]
     public async Task An_event_that_the_old_build_cannot_read_is_violated()
     {
         await CommitAsync();
-        _carts.Edit("Cart.cs", "public sealed record ItemAdded", "public sealed record Marked : ICartMessage;\npublic sealed record ItemAdded");
-        _carts.Edit("Cart.cs", "var added = new ItemAdded(add.Item);", "var added = new ItemAdded(add.Item); Persist(new Marked(), _ => { });");
+        _carts.Edit("Cart.cs", "record ItemAdded", "record Marked : ICartMessage;\npublic sealed record ItemAdded");
+        _carts.Edit("Cart.cs", "switch (_mistake)", "Persist(new Marked(), _ => { }); switch (_mistake)");
         _carts.Edit("Cart.cs", "Command<AddItem>(Add);", "Command<AddItem>(Add); Recover<Marked>(_ => { });");
         _carts.Edit("CartSerializer.cs", "[typeof(AddItem),", "[typeof(Marked), typeof(AddItem),");
 
@@ -56,8 +56,9 @@ public sealed class AppUpgradeSpec : IDisposable
 
     private async Task CommitAsync()
     {
-        string[][] commands = [["init", "-q"], ["add", "."], ["-c", "user.name=test", "-c", "user.email=test@localhost", "commit", "-qm", "old"]];
-        foreach (var arguments in commands)
-            await Cli.Wrap("git").WithArguments(arguments).WithWorkingDirectory(_carts.Root).ExecuteAsync(TestContext.Current.CancellationToken);
+        string[] commit = ["-c", "user.name=test", "-c", "user.email=test@localhost", "commit", "-qm", "old"];
+        var git = Cli.Wrap("git").WithWorkingDirectory(_carts.Root);
+        foreach (var arguments in (string[][])[["init", "-q"], ["add", "."], commit])
+            await git.WithArguments(arguments).ExecuteAsync(TestContext.Current.CancellationToken);
     }
 }

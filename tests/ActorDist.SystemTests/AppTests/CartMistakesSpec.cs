@@ -2,7 +2,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests.AppTests;
 
-/// <summary><c>lab test</c> finds each mistake of <c>examples/carts</c> with its default faults and seed, and passes the correct version.</summary>
+/// <summary><c>lab test</c> finds each mistake of <c>examples/carts</c> by default, and passes the correct version.</summary>
 [FullTier]
 public sealed class CartMistakesSpec : IDisposable
 {

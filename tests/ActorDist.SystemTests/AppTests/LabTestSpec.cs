@@ -24,6 +24,7 @@ public sealed class LabTestSpec : IDisposable
         run.AssertViolated(@"An acknowledged write is lost: GET /carts/\d+ lacks \d+");
         Assert.Matches(@"n\d acknowledged the write of (\d+)(?s:.*)n\d answered GET /carts/\d+ without \1", run.Story);
         Assert.Contains("was killed", run.Story, StringComparison.Ordinal);
+        Assert.Matches("(?s)ItemAdded: Cart.*WriteMessages: Cart.*was killed", $"{run.Result["messages"]}");
         Assert.Equal($"{run.Result["story"]}", $"{(await _carts.SimulateAsync(".", options)).Result["story"]}");
 
         var report = $"{run.Result["report"]}";

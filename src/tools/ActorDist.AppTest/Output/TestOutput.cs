@@ -49,10 +49,15 @@ internal sealed class TestOutput(RunRecord blank, RepeatCommand repeat, string f
 
     private static string Word(Verdict verdict) => $"{verdict}".ToLowerInvariant();
 
-    /// <summary>It is there from the player's first frame on.</summary>
-    private static IEnumerable<Mark> DiagramOf(TestResult result) => result.Messages.Count == 0
-        ? []
-        : [new Mark(0, MarkKind.Sequence, "The messages of that write", Detail: RequestTrace.BlindSpots) { Rows = result.Messages }];
+    private static IEnumerable<Mark> DiagramOf(TestResult result)
+    {
+        if (result.Messages.Count == 0)
+            return [];
+
+        var sent = result.Attempts.Min(attempt => attempt.From);
+        var diagram = new Mark(sent, MarkKind.Sequence, "The messages of that write", Detail: RequestTrace.BlindSpots);
+        return [diagram with { Rows = result.Messages }];
+    }
 
     private RunRecord RecordOf(TestSettings settings, TestResult result) => blank with
     {

@@ -21,10 +21,13 @@ internal sealed class ProcessTest(ClusterSpec spec, IReadOnlyList<AppBuild>? old
         try
         {
             var current = await InstallAsync(home, spec, cancellation);
-            var first = old is null ? current : await InstallAsync(home, current with { App = current.App! with { Builds = old } }, cancellation);
+            var first = current;
+            if (old is not null)
+                first = await InstallAsync(home, current with { App = current.App! with { Builds = old } }, cancellation);
+
             foreach (var line in LaunchNotice.Of(home, first))
                 await Console.Error.WriteLineAsync(line);
-            await StartProgress.ShowAsync($"starting {first.Nodes.Count} nodes", shown => control.StartAllAsync(first, shown, cancellation));
+            await StartProgress.ShowAsync("starting the nodes", shown => control.StartAllAsync(first, shown, cancellation));
 
             // The keys are random, because a database that the nodes share outlives the run.
             using var run = new TestRun(new ProcessCluster(home, cancellation), settings, new Random(), progress, cancellation)

@@ -4,7 +4,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.AppTest.Runs;
 
-/// <summary>Turns the doctor's findings into a verdict. A fault causes problems by design, so only those that last are violations.</summary>
+/// <summary>Turns the doctor's findings into a verdict. A fault causes problems by design, so only lasting ones count.</summary>
 internal sealed class DoctorVisits(IBreakableCluster cluster, CancellationToken cancellation)
 {
     private const int MaxShown = 5;

@@ -8,7 +8,8 @@ using FaultShape = ActorDist.Cluster.Faults.Links.FaultShape;
 namespace ActorDist.AppTest.Runs;
 
 /// <summary>Injects one fault under a burst of writes, and ends it. It leaves the nodes that have ended to the caller.</summary>
-internal sealed class FaultInjector(IBreakableCluster cluster, CheckClient client, TestLoad load, TestLog log, CancellationToken cancellation)
+internal sealed class FaultInjector(
+    IBreakableCluster cluster, CheckClient client, TestLoad load, TestLog log, CancellationToken cancellation)
 {
     private const int SmallBurst = 12;
     private const int LargeBurst = 30;
@@ -39,7 +40,7 @@ internal sealed class FaultInjector(IBreakableCluster cluster, CheckClient clien
             _ => KillAllAsync(fault.Node),
         });
 
-        var name = $"{fault.Number}. {FaultSchedule.NameOf(fault.Kind)}";
+        var name = FaultSchedule.NameOf(fault.Kind);
         var what = fault.Kind is FaultKind.Slow or FaultKind.Blackout ? name : $"{name} {fault.Node}";
         return new RunFault(what, from, log.Now, evidence is null ? [] : [evidence], NotMade: null) { Shape = DrawingOf(fault) };
     }
@@ -54,7 +55,8 @@ internal sealed class FaultInjector(IBreakableCluster cluster, CheckClient clien
 
     private Drawing? DrawingOf(PlannedFault fault) => fault.Kind switch
     {
-        FaultKind.Kill or FaultKind.Stop => new Drawing("dead", [fault.Node]),
+        FaultKind.Kill => new Drawing("dead", [fault.Node]),
+        FaultKind.Stop => new Drawing("stopped", [fault.Node]),
         FaultKind.Blackout => new Drawing("dead", [.. cluster.Nodes.Select(node => node.Name)]),
         FaultKind.Pause => new Drawing("paused", [fault.Node]),
         FaultKind.Cut => Drawing.OfLinks("cut", [(fault.Node, fault.Peer), (fault.Peer, fault.Node)]),
@@ -63,7 +65,7 @@ internal sealed class FaultInjector(IBreakableCluster cluster, CheckClient clien
         _ => null,
     };
 
-    /// <summary>Slow links keep each write in each of its steps for longer. With a cut link, two messages that leave together can part.</summary>
+    /// <summary>Slow links keep a write in each step for longer. With a cut link, two messages that leave together can part.</summary>
     private async Task<string?> KillAsync(PlannedFault fault, TimeSpan downtime)
     {
         var variant = cluster.Members.Count > 1 && cluster.Members.Contains(fault.Node, StringComparer.Ordinal) ? fault.Variant : 0;
@@ -152,7 +154,7 @@ internal sealed class FaultInjector(IBreakableCluster cluster, CheckClient clien
         return await HealAsync();
     }
 
-    /// <summary>Both sides get writes before and after the takeover, because a split brain needs two sides that each believe to be alone.</summary>
+    /// <summary>Both sides get writes before and after the failover, because a split brain shows only if both act.</summary>
     private async Task<string?> IsolateAsync(string node)
     {
         await CutOffAsync(node);
@@ -216,7 +218,8 @@ internal sealed class FaultInjector(IBreakableCluster cluster, CheckClient clien
     private void RequireAnswers(string cutOff, double from)
     {
         var writes = client.History.Keys.SelectMany(key => key.Writes).Where(write => write.From > from).ToList();
-        var attempts = writes.SelectMany(write => write.Attempts).Where(each => !string.Equals(each.Node, cutOff, StringComparison.Ordinal));
+        var attempts = writes.SelectMany(write => write.Attempts)
+            .Where(each => !string.Equals(each.Node, cutOff, StringComparison.Ordinal));
         if (cluster.Members.Count < 3 || attempts.Any(attempt => attempt.IsAcknowledged))
             return;
 
@@ -224,6 +227,6 @@ internal sealed class FaultInjector(IBreakableCluster cluster, CheckClient clien
         throw new TestEndedException(new Violation(
             ViolationKind.Unavailable,
             $"No write was acknowledged while {cutOff} was cut off, although {others} could reach a majority.",
-            [new RunEvent(log.Now, "clients", $"the clients had sent {writes.Count} writes since then, and {others} had acknowledged none")]));
+            [new RunEvent(log.Now, "clients", $"{others} had acknowledged none of the {writes.Count} writes since then")]));
     }
 }

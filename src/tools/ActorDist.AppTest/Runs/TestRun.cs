@@ -127,7 +127,8 @@ internal sealed class TestRun : IDisposable
             _log.Add("skipped", $"the fault {FaultSchedule.NameOf(kind)}, because {obstacle}");
 
         var kinds = obstacles.Where(each => each.Value is null).Select(each => each.Key).ToList();
-        var all = FaultSchedule.Draw(_settings.Seed, kinds, _settings.Rounds, [.. _cluster.Nodes.Select(node => node.Name)], _cluster.Members);
+        var nodes = _cluster.Nodes.Select(node => node.Name).ToList();
+        var all = FaultSchedule.Draw(_settings.Seed, kinds, _settings.Rounds, nodes, _cluster.Members);
         if (_settings.Only?.Where(number => number > all.Count).ToList() is [var missing, ..])
             throw new TestEndedException($"--only names fault {missing}, but this test has {all.Count} faults.");
         return [.. all.Where(fault => _settings.Only?.Contains(fault.Number) is not false)];
@@ -147,7 +148,7 @@ internal sealed class TestRun : IDisposable
         }
     }
 
-    /// <summary>Any faults strike while both builds run. Each direction ends with a read of all keys, which replays the other's events.</summary>
+    /// <summary>Any faults strike while both builds run. Each direction ends with a read of all keys, to replay their events.</summary>
     private async Task UpgradeAsync(List<PlannedFault> faults, TestLoad load)
     {
         foreach (var age in (BuildAge[])[BuildAge.New, BuildAge.Old])
@@ -195,7 +196,7 @@ internal sealed class TestRun : IDisposable
     {
         var wasBroken = await _cluster.StartEndedAsync();
         if (wasBroken)
-            _log.Repair("the nodes that had ended were started again");
+            _log.Repair("the stopped nodes were started again");
 
         if (await new ClusterRecovery(_cluster, _cancellation).WaitAsync() is { } obstacle)
             throw await _doctor.ExplainAsync($"The cluster did not recover {when}: {obstacle}.", answer: null);

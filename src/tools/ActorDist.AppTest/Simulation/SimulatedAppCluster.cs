@@ -41,7 +41,8 @@ internal sealed class SimulatedAppCluster : IBreakableCluster
     /// <summary>The routes have been tried by the time this is asked, so an application with a journal has stored an event.</summary>
     public IReadOnlyList<string> Dependencies => _database.StoredEvents > 0 ? [Database] : [];
 
-    private long Affected => _database.FailedRequests + _cluster.Nodes.SelectMany(node => node.Seen).Sum(seen => seen.Dropped + seen.Delayed);
+    private long Affected =>
+        _database.FailedRequests + _cluster.Nodes.SelectMany(node => node.Seen).Sum(seen => seen.Dropped + seen.Delayed);
 
     /// <exception cref="TestEndedException">The nodes did not form a cluster.</exception>
     public static async Task<SimulatedAppCluster> StartAsync(ClusterSpec spec)
@@ -130,7 +131,8 @@ internal sealed class SimulatedAppCluster : IBreakableCluster
 
     private static TestEndedException CannotStart(string reason, string cause)
     {
-        var errors = Network.Machines.Where(machine => machine.LastError is not null).Select(machine => $"{machine.Name}: {machine.LastError}");
+        var errors = Network.Machines.Where(machine => machine.LastError is not null)
+            .Select(machine => $"{machine.Name}: {machine.LastError}");
         var refused = Network.UnknownPorts.Values.Select(call => $"{call} was refused. The simulator reaches no real server.");
         return new TestEndedException($"{reason} To test it on real processes, leave out --simulate.")
         {

@@ -15,7 +15,8 @@ internal static class SimulatedBuild
     {
         var program = BuildCopy.Prepare(build.Assembly);
         var rewritten = keepsStockAkka ? null : RewriteAkka(build.Folder);
-        foreach (var link in new DirectoryInfo(Path.GetDirectoryName(program)!).GetFiles("*.dll").Where(file => file.LinkTarget is not null))
+        var assemblies = new DirectoryInfo(Path.GetDirectoryName(program)!).GetFiles("*.dll");
+        foreach (var link in assemblies.Where(file => file.LinkTarget is not null))
             Redirect(link, ChooseFile(link.Name, build.Folder, rewritten));
         return program;
     }
@@ -37,7 +38,7 @@ internal static class SimulatedBuild
         }
         catch (NotSupportedException e)
         {
-            Console.Error.WriteLine($"note: the lab's hooks do not fit this version of Akka, so a violation shows no messages. {e.Message}");
+            Console.Error.WriteLine($"note: the lab's hooks do not fit this Akka, so a report shows no messages. {e.Message}");
             return null;
         }
     }

@@ -11,7 +11,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.AppTest.Simulation;
 
-/// <summary>Runs a test in the simulator. Each run is a process of the application itself, so it has its own versions of all packages.</summary>
+/// <summary>Runs a test in the simulator. Each run is a process of the application itself, with its own packages.</summary>
 internal sealed class SimulatedTest
 {
     private const string Alternative = "To test it on real processes, leave out --simulate.";

@@ -3,7 +3,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.AppChecks;
 
-/// <summary>Reads keys again through every node, and checks their histories. No other read can show that a fault has lost nothing.</summary>
+/// <summary>Reads keys again through every node, and checks their histories. Only that shows what a fault has lost.</summary>
 internal sealed class CheckAudit(CheckClient client)
 {
     private const int Concurrency = 16;

@@ -149,7 +149,7 @@ internal sealed partial class CheckClient : IDisposable
     [GeneratedRegex(@"^https?://[^/]+|[0-9a-fA-F-]*[0-9][0-9a-fA-F-]*", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex Variable();
 
-    /// <summary>A web form acknowledges with a redirect, but may redirect to an error page too. The first write shows which is which.</summary>
+    /// <summary>A web form acknowledges with a redirect, and may fail with one too. The first write shows the good kind.</summary>
     private bool IsAcknowledgement(AppAnswer answer)
     {
         if (!answer.IsSuccess && answer.Status is not (302 or 303))

@@ -74,7 +74,7 @@ internal sealed partial class CheckDefinition
     private void RequireKnownPlaceholders()
     {
         if (Constraint().Match($"{Write.Path} {Read.Path}") is { Success: true } constrained)
-            throw new ClusterException($"{constrained.Value} is not a placeholder. Use {{key}}, {{guid}}, {{value}} or {{id}}, without a type.");
+            throw new ClusterException($"{constrained.Value} is not a placeholder. Write one such as {{key}}, without a type.");
 
         var names = new CheckNames(new Random(0));
         var values = names.OfWrite(names.OfKey(0), number: 1, value: 1, context: null);
@@ -92,7 +92,7 @@ internal sealed partial class CheckDefinition
         if (HasKeys && !Mentions(Write, "key") && !Mentions(Write, "guid"))
             throw new ClusterException($"The read selects a key, but the write '{Write}' does not. Put {{key}} into its path or body.");
         if (Mentions(Read, "id") && !HasId)
-            throw new ClusterException($"The read selects an {{id}}, which '{Write}' does not send. The lab cannot use the server's own IDs.");
+            throw new ClusterException($"'{Write}' does not send the {{id}} of the read. The lab cannot use the server's own IDs.");
 
         var hasOtherMark = Model is SetCheck && (HasId || Plan.Expect is not null);
         if (!HasValue && Model is not CounterCheck && !hasOtherMark)

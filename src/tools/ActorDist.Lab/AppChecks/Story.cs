@@ -48,7 +48,11 @@ internal static class Story
 
         var next = story.FindIndex(step => step.What is Fault && step.Seconds >= first);
         if (next > 0 && story[next].Seconds - story[next - 1].Seconds is < 1 and var gap)
-            story[next] = story[next] with { Detail = $"{story[next].Detail}, {gap * 1000:0} ms later" };
+        {
+            var delay = gap < 0.001 ? "at once" : $"{gap * 1000:0} ms later";
+            story[next] = story[next] with { Detail = $"{story[next].Detail} {delay}" };
+        }
+
         return story;
     }
 }

@@ -57,8 +57,10 @@ internal sealed record AppAnswers(int Succeeded, int Failed, int Wrong)
         var none = new TrafficAudit("unknown", "", Succeeded, HasVerdict ? Succeeded + Wrong : 0, Lost, Repeated, 0, 0);
         if (Finding is not null)
             return none with { Verdict = "violated", Sentence = Finding };
+
+        var expected = Expect ?? "their write";
         if (Wrong > 0)
-            return none with { Verdict = "violated", Sentence = $"{Wrong} of {none.Checked} answers did not contain {Expect ?? "the write"}." };
+            return none with { Verdict = "violated", Sentence = $"{Wrong} of {none.Checked} answers did not contain {expected}." };
         if (Gap() is { } gap)
             return none with { Sentence = gap };
 
