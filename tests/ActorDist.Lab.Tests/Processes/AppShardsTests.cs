@@ -21,7 +21,7 @@ public sealed class AppShardsTests
 
         Report("n1:0", "n2:");
         Assert.Equal(new ShardHome("n2", IsGone: true), _shards.Homes["cart/1"]);
-        Assert.Equal(["cart/0"], _timeline.Shards.Keys);
+        Assert.Equal(["cart/0"], _timeline.Shards.Keys, StringComparer.Ordinal);
 
         Report("n1:0,1", "n2:2");
         Assert.Equal(new ShardHome("n2", IsGone: false), _shards.Homes["cart/2"]);

@@ -18,7 +18,7 @@ public sealed class TroubleLogTests
         Observe(40, ProblemOf("/user/job", "4 times"));
 
         var spans = _log.All.Select(each => $"{each.At}-{each.EndedAt} {each.FirstMessage}, {each.Problem.Message} on {each.Problem.Node}");
-        Assert.Equal(["10-30 3 times, 9 times on n1", "40- 4 times, 4 times on n1"], spans);
+        Assert.Equal(["10-30 3 times, 9 times on n1", "40- 4 times, 4 times on n1"], spans, StringComparer.Ordinal);
     }
 
     [Fact]

@@ -1,5 +1,4 @@
 using ActorDist.AppTest.Runs;
-using ActorDist.Cluster.Faults.Links;
 using ActorDist.Faults.Tested;
 using ActorDist.Harness.Applications;
 using ActorDist.Harness.Links;

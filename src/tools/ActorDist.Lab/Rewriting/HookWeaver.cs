@@ -125,7 +125,10 @@ internal sealed class HookWeaver(ModuleDefinition module, TypeDefinition hooks)
             inner.HandlerEnd ??= cleanup;
         body.ExceptionHandlers.Add(new ExceptionHandler(ExceptionHandlerType.Finally)
         {
-            TryStart = body.Instructions[0], TryEnd = cleanup, HandlerStart = cleanup, HandlerEnd = end,
+            TryStart = body.Instructions[0],
+            TryEnd = cleanup,
+            HandlerStart = cleanup,
+            HandlerEnd = end,
         });
         Instruction[] tail = [cleanup, Null(), Call(Hook.Leave), Instruction.Create(OpCodes.Pop), Instruction.Create(OpCodes.Endfinally)];
         InsertAfter(method, body.Instructions[^1], [.. tail, end, Instruction.Create(OpCodes.Ret)]);

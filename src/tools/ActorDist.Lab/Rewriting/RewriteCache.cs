@@ -9,11 +9,15 @@ internal sealed class RewriteCache(string folder)
     private const int KeptEntries = 8;
 
     /// <summary>The cache of all the user's clusters, or null if the user has no home.</summary>
-    public static RewriteCache? OfUser =>
-        Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData, Environment.SpecialFolderOption.DoNotVerify) is
-            { Length: > 0 } data
-            ? new RewriteCache(Path.Combine(data, "actordist", "rewritten-akka"))
-            : null;
+    public static RewriteCache? OfUser
+    {
+        get
+        {
+            var data = Environment.GetFolderPath(
+                Environment.SpecialFolder.LocalApplicationData, Environment.SpecialFolderOption.DoNotVerify);
+            return data.Length > 0 ? new RewriteCache(Path.Combine(data, "actordist", "rewritten-akka")) : null;
+        }
+    }
 
     /// <summary>Replaces Akka's files in the lab's copy of a build.</summary>
     /// <exception cref="NotSupportedException">A hook does not fit. The copy is unchanged.</exception>
