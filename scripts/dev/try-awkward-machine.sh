@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Follows the README in an awkward setting: not as root, with the SDK only on PATH, with http_proxy set to a dead port, and from a source
 # archive of the last commit in a path with spaces.
-#   try-awkward-machine.sh [demo] [try-it] [tests]   demo.sh, the commands under "Try it", and test.sh (default: all three)
+#   try-awkward-machine.sh [demo] [try-it] [tests]   demo.sh, the commands under "Watch a failover", and test.sh (default: all three)
 # It requires Linux and root, to hide the SDK's usual folder and the network in private namespaces. A failed run keeps its folder.
 # Exit code 0: passed. 1: failed. 2: bad options, or not root.
 set -euo pipefail
@@ -40,7 +40,7 @@ as_reader() {
 
 try_it() {
   local commands
-  commands=$(sed -n '/^## Try it/,/^## /s/^\$ //p' "$sources/README.md")
+  commands=$(sed -n '/^## Watch a failover/,/^## /s/^\$ //p' "$sources/README.md")
   as_reader env PBM_FORMAT=table bash -exc "$commands" | tee "$work/try-it.log"
   grep -q 'repeat' "$work/try-it.log" || {
     echo "The README's retry was not recognized as a repeat." >&2
