@@ -34,7 +34,7 @@ public sealed class ApplicationBuildsSpec : IAsyncDisposable
         var notes = new ConcurrentDictionary<string, string>();
         app.MapPut("/notes/{id}", (string id) => notes[id] = id);
         app.MapGet("/notes/{id}", (string id) => notes.GetValueOrDefault(id, "nothing"));
-        app.MapDelete("/notes", notes.Clear);
+        app.MapPut("/only-note/{id}", (string id) => { notes.Clear(); return notes[id] = id; });
         app.Run();
 
         sealed class Job : UntypedActor
@@ -134,7 +134,7 @@ public sealed class ApplicationBuildsSpec : IAsyncDisposable
         Assert.Equal(3, unread.ExitCode);
 
         // Each request forgets the notes of the earlier ones, after those have been read once.
-        string[] routes = ["--route", "DELETE /notes", "--route", "PUT /notes/{id}", "--route", "GET /notes/{id}"];
+        string[] routes = ["--route", "PUT /only-note/{id}", "--route", "GET /notes/{id}"];
         var lost = await _user.TryAsync("cluster.sh traffic --seconds 3 --rate 1 --expect {id}", routes);
         Assert.Equal(1, lost.ExitCode);
         Assert.Contains("An acknowledged write is lost", lost.Output, StringComparison.Ordinal);
