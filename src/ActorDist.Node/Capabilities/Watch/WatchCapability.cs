@@ -15,6 +15,9 @@ namespace ActorDist.Node.Capabilities.Watch;
 internal sealed class WatchCapability : Capability
 {
     private const int MaxNameLength = 255;
+
+    // The longest name of a region, shard or entity is a request ID.
+    private const int MaxEntityNameLength = 256;
     private const int MaxEvents = 4096;
 
     /// <inheritdoc/>
@@ -76,8 +79,15 @@ internal sealed class WatchCapability : Capability
 
     private static Task<EntityList> ReadEntitiesAsync(HttpContext http, ActorSystem system)
     {
-        var query = http.Request.Query;
-        return Task.FromResult(new LocalEntities(system).Find(query["region"], query["shard"], query["id"]));
+        return Task.FromResult(new LocalEntities(system).Find(Filter("region"), Filter("shard"), Filter("id")));
+
+        string Filter(string parameter)
+        {
+            var name = $"{http.Request.Query[parameter]}";
+            if (name.Length > MaxEntityNameLength)
+                throw RefusedRequestException.BadRequest($"{parameter} has {name.Length} characters. The limit is {MaxEntityNameLength}.");
+            return name;
+        }
     }
 
     private static Task<WatchJson.CopyBody> ReadCopyAsync(HttpContext http, LocalCopies copies) =>
