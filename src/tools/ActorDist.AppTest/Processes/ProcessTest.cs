@@ -32,9 +32,11 @@ internal sealed class ProcessTest(ClusterSpec spec, IReadOnlyList<AppBuild>? old
             // The keys are random, because a database that the nodes share outlives the run.
             using var run = new TestRun(new ProcessCluster(home, cancellation), settings, new Random(), progress, cancellation)
             {
-                SetBuild = old is null ? null : (node, age) => SetBuild(home, node, age == BuildAge.New ? current : first),
+                SetBuild = old is null ? null : Switch,
             };
             return await run.RunAsync();
+
+            void Switch(string node, BuildAge age) => SetBuild(home, node, age == BuildAge.New ? current : first);
         }
         finally
         {

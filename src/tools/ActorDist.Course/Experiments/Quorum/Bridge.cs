@@ -113,7 +113,8 @@ internal sealed class Bridge : IClusterExperiment
     /// <summary>Both sides read the key, then write with the context that they read.</summary>
     private static async Task<bool> WriteBothAsync(ExperimentCluster cluster, string key, CancellationToken cancellation)
     {
-        var (left, right) = (cluster.Client(Left), cluster.Client(Right));
+        var left = cluster.Client(Left);
+        var right = cluster.Client(Right);
         var seen = await Task.WhenAll(left.QuorumGetAsync(key, Strict, cancellation), right.QuorumGetAsync(key, Strict, cancellation));
         var puts = await Task.WhenAll(
             left.QuorumPutAsync(key, "left", Strict, seen[0].Context, cancellation),

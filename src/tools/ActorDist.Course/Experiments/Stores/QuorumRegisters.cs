@@ -15,11 +15,12 @@ internal sealed class QuorumRegisters(ExperimentCluster cluster, int answers = 1
     /// <inheritdoc/>
     public async Task<(OperationOutcome Outcome, CasRegisterOutput Output)> DoAsync(string node, string key, CasRegisterInput input)
     {
-        var (door, name) = (cluster.Client(node), Object(key));
+        var client = cluster.Client(node);
+        var name = Object(key);
         var settings = new QuorumSettings { R = answers, W = answers, Sloppy = true, Timeout = TimeSpan.FromSeconds(1) };
         if (input.Function == CasRegisterFunction.Read)
         {
-            var read = await door.QuorumGetAsync(name, settings, CancellationToken.None);
+            var read = await client.QuorumGetAsync(name, settings, CancellationToken.None);
             if (!read.IsAnswered)
                 return (OperationOutcome.Failed, default);
             return read.Values.Count < 2
@@ -28,7 +29,7 @@ internal sealed class QuorumRegisters(ExperimentCluster cluster, int answers = 1
         }
 
         var value = input.Value!.Value.ToString(CultureInfo.InvariantCulture);
-        var write = await door.QuorumPutAsync(name, value, settings, context: null, CancellationToken.None);
+        var write = await client.QuorumPutAsync(name, value, settings, context: null, CancellationToken.None);
         return (write.Outcome, CasRegisterOutput.Done);
     }
 

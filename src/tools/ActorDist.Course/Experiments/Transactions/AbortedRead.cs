@@ -47,7 +47,7 @@ internal static class AbortedRead
 
     private static async Task<(bool IsRefused, IReadOnlySet<long> Seen, IReadOnlySet<long> Stood)> RoundAsync(Interleaving play, long value)
     {
-        var (x, y, writer) = (play.Register(X), play.Register(Y), play.Door("n1"));
+        var (x, y, writer) = (play.Register(X), play.Register(Y), play.Client("n1"));
         var read = await writer.TransactAsync(new Transaction { Then = [Step.Get(y)] }, CancellationToken.None);
         if (read.Outcome != OperationOutcome.Ok)
             return (false, new SortedSet<long>(), new SortedSet<long>());
@@ -57,7 +57,7 @@ internal static class AbortedRead
 
         // At read uncommitted, the observer is also the reader. A second reader could miss the staged value by chance.
         var stood = play.Level == Isolation.ReadUncommitted ? seen : play.LookAsync("n2", X, Isolation.ReadUncommitted, transaction);
-        await play.Door("n3").TransactAsync(
+        await play.Client("n3").TransactAsync(
             new Transaction { Then = [Step.Put(y, "20")], Isolation = Isolation.None.Name() }, CancellationToken.None);
         return ((await transaction).IsOutdated, await seen, await stood);
     }

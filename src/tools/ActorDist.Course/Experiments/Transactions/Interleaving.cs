@@ -22,10 +22,10 @@ internal sealed class Interleaving(ExperimentCluster cluster, string prefix, Iso
     public Isolation Level => level;
 
     /// <summary>Begins a transaction on a node.</summary>
-    public OpenTransaction Begin(string name, string node) => new(this, name, Door(node));
+    public OpenTransaction Begin(string name, string node) => new(this, name, Client(node));
 
     /// <summary>Returns a client whose requests are not recorded in the schedule.</summary>
-    public NodeClient Door(string node) => cluster.Client(node);
+    public NodeClient Client(string node) => cluster.Client(node);
 
     /// <summary>Adds the prefix to a register name.</summary>
     public string Register(string name) => $"{prefix}-{name}";
@@ -51,10 +51,11 @@ internal sealed class Interleaving(ExperimentCluster cluster, string prefix, Iso
     /// <summary>Polls a register until a task completes, and returns all values seen.</summary>
     public async Task<IReadOnlySet<long>> LookAsync(string node, string register, Isolation at, Task until)
     {
-        var (door, found) = (Door(node), new SortedSet<long>());
+        var client = Client(node);
+        var found = new SortedSet<long>();
         do
         {
-            var reply = await door.TransactAsync(
+            var reply = await client.TransactAsync(
                 new Transaction { Then = [Step.Get(Register(register))], Isolation = at.Name() }, CancellationToken.None);
             if (reply.Outcome == OperationOutcome.Ok)
                 found.Add(Number(reply.Steps[0]));
@@ -89,7 +90,7 @@ internal sealed class Interleaving(ExperimentCluster cluster, string prefix, Iso
     /// <summary>Sends a setup or final-read transaction at the strongest level, and throws if it fails.</summary>
     private async Task<TransactionReply> DoneAsync(Transaction ask)
     {
-        var reply = await Door(cluster.Nodes[0].Name).TransactAsync(ask, CancellationToken.None);
+        var reply = await Client(cluster.Nodes[0].Name).TransactAsync(ask, CancellationToken.None);
         return reply.Outcome == OperationOutcome.Ok
             ? reply
             : throw new ClusterException($"a transaction on {cluster.Nodes[0].Name} did not succeed: {reply.Error}");

@@ -10,7 +10,7 @@ namespace ActorDist.Course.Experiments.Transactions;
 /// An interactive transaction. Each request carries the read set so far, and the commit carries the buffered writes. Without isolation,
 /// writes apply immediately.
 /// </summary>
-internal sealed class OpenTransaction(Interleaving told, string name, NodeClient door)
+internal sealed class OpenTransaction(Interleaving told, string name, NodeClient client)
 {
     private readonly SortedDictionary<string, StepAnswer> _read = new(StringComparer.Ordinal);
     private readonly List<Step> _writes = [];
@@ -65,7 +65,7 @@ internal sealed class OpenTransaction(Interleaving told, string name, NodeClient
 
     private async Task<TransactionReply> SendAsync(params Step[] steps)
     {
-        var reply = await door.TransactAsync(
+        var reply = await client.TransactAsync(
             new Transaction { Then = steps, Read = [.. _read.Values], Isolation = told.Level.Name() }, CancellationToken.None);
         return reply.Outcome == OperationOutcome.Ok || reply.IsOutdated ? reply : throw new ClusterException($"{name} got no answer: {reply.Error}");
     }

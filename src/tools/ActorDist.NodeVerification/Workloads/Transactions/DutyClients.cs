@@ -83,7 +83,8 @@ internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
         var seen = await LookAsync(random, pair);
         if (seen.Outcome != OperationOutcome.Ok)
             return;
-        var (self, other) = (seen.Steps[person], seen.Steps[1 - person]);
+        var self = seen.Steps[person];
+        var other = seen.Steps[1 - person];
         var isLeaving = IsOn(self);
         if (isLeaving && !IsOn(other))
             return;
