@@ -6,6 +6,7 @@
 #   --count N   the number of seeds (100)
 #   --tries N   the most of them to try on one bug (10)
 #   --check     only checks that every edit still applies
+#   --plans     instead runs each regression plan with its fix switched off. Exit code 1 if one is not violated
 # Exit code 0: at least 90% were caught, including all that break a promise. 1: fewer. 2: bad options or a stale edit.
 # 3: a seed or test fails without a bug too.
 set -euo pipefail
@@ -16,7 +17,7 @@ fail() {
   exit 2
 }
 
-first=1 count=100 tries=10 check='' chosen=()
+first=1 count=100 tries=10 check='' plans='' chosen=()
 while (($#)); do
   case $1 in
     --seed | --count | --tries)
@@ -25,6 +26,7 @@ while (($#)); do
       shift
       ;;
     --check) check=1 ;;
+    --plans) plans=1 ;;
     -*)
       sed -n '2,/^set /{s/^# \{0,1\}//p;}' scripts/dev/seeded-bugs.sh
       [[ $1 == --help ]] && exit 0 || exit 2
@@ -34,12 +36,14 @@ while (($#)); do
   shift
 done
 
-declare -A edited tests projects promises built
+declare -A edited tests projects promises built searched
 bugs=()
 while IFS= read -r line; do
+  [[ $line != 'by '* ]] || searched[$name]=1
   case $line in
     'bug '*) name=${line#bug } name=${name%%:*} bugs+=("$name") ;;
     'by Node.'*) tests[$name]=${line#by Node.} projects[$name]=ActorDist.Node.Tests ;;
+    'by Cluster.'*) tests[$name]=${line#by Cluster.} projects[$name]=ActorDist.Cluster.Tests ;;
     'by '*Tests) tests[$name]=${line#by } projects[$name]=ActorDist.Core.Tests ;;
     'by '*Spec) tests[$name]=${line#by } projects[$name]=ActorDist.Cluster.Tests ;;
     'breaks '*) promises[$name]=${line#breaks } ;;
@@ -50,15 +54,21 @@ while IFS= read -r line; do
       text=${edited[$file]:-$(<"$file")} new=${line#+ }
       [[ $text == *"$old"* && $text != *"$old"*"$old"* ]] || fail "$name: '$old' must occur once in $file. Update tests/seeded-bugs.txt."
       switch="(((System.Func<string, bool>?)System.AppContext.GetData(\"SeededBug\"))?.Invoke(\"$name\") is true)"
-      [[ -z ${tests[$name]:-} ]] || switch="(System.Environment.GetEnvironmentVariable(\"ACTORDIST_SIMULATION_BUG\") is \"$name\")"
+      [[ -z ${tests[$name]:-} || -n $plans ]] ||
+        switch="(System.Environment.GetEnvironmentVariable(\"ACTORDIST_SIMULATION_BUG\") is \"$name\")"
       edited[$file]=${text/"$old"/"${new//BUG/"$switch"}"}
       ;;
   esac
 done <tests/seeded-bugs.txt
-((${#chosen[@]})) || chosen=("${bugs[@]}")
 for name in "${chosen[@]}"; do
   [[ " ${bugs[*]} " == *" $name "* ]] || fail "'$name' is not in tests/seeded-bugs.txt."
+  [[ -n $plans${searched[$name]:-} ]] || fail "Only a regression plan guards '$name'. Add --plans."
 done
+if ((${#chosen[@]} == 0)); then
+  for name in "${bugs[@]}"; do
+    [[ -z $plans${searched[$name]:-} ]] || chosen+=("$name")
+  done
+fi
 [[ -z $check ]] || { echo "All ${#bugs[@]} bugs apply." && exit 0; }
 
 # The copy keeps the files' times, so a second run builds only what has changed.
@@ -79,6 +89,8 @@ scripts/build-lab.sh
 [[ runs -nt artifacts/build-Programs.stamp ]] || rm -rf runs
 mkdir -p runs
 : >runs/results.log
+simulator=artifacts/bin/ActorDist.SimulationHost/release/actordist-sim.dll
+[[ -z $plans ]] || exec dotnet "$simulator" --plans tests/seeded-bugs.txt "$copy/runs" "${chosen[@]}"
 
 simulated=() tested=()
 for name in "${chosen[@]}"; do
@@ -88,7 +100,7 @@ done
 # Runs the tests of the bug $1 while the bug $2 is on.
 run_tests() {
   ACTORDIST_SIMULATION_BUG=$2 "artifacts/bin/${projects[$1]}/release/${projects[$1]}" \
-    --filter-class "*.${tests[$1]}" --filter-not-trait tier=full >"runs/$2.log" 2>&1
+    --filter-class "*.${tests[$1]}" >"runs/$2.log" 2>&1
 }
 
 # The next search overwrites these files, and a violation may not recur on another build.
@@ -114,7 +126,6 @@ for name in "${tested[@]}"; do
 done
 
 if ((${#simulated[@]})); then
-  simulator=artifacts/bin/ActorDist.SimulationHost/release/actordist-sim.dll
   dotnet "$simulator" --compile
   dotnet "$simulator" --bugs tests/seeded-bugs.txt "$copy/runs" "$first" "$count" "$tries" "${simulated[@]}" | tee -a runs/results.log ||
     keep_evidence $?

@@ -1,6 +1,6 @@
 namespace ActorDist.Core;
 
-/// <summary>Marks rare branches, so that a simulation can report those that it never reached. It does not affect behaviour.</summary>
+/// <summary>Marks rare branches, so that a simulation can tell which of them it has reached. It does not affect behaviour.</summary>
 internal static class BranchProbe
 {
     /// <summary>Only the simulator sets this.</summary>
@@ -25,4 +25,22 @@ internal enum RareBranch
     LedgerDroppedEntry,
     LedgerReserved,
     RequestMovedToAnotherGroup,
+    OwnerReportedFullDisk,
+    OwnerBypassed,
+    CrdtReadOffline,
+    CrdtStateSentWhole,
+    ShutdownHurried,
+    BrokenLinkConfirmed,
+    ReportOfCrashedMemberIgnored,
+    CollectorOutlivedReplica,
+    ForeignHandOverDropped,
+    CrdtStoredAfterFullDisk,
+    JoinAwaitedLinks,
+    LeaveAnnouncedEarly,
+    YieldedToQuarantine,
+    MinoritiesMet,
+    OnlyReplicaAwaitedPeers,
+    OutsiderCounted,
+    OutsiderGreeted,
+    CrashProven,
 }

@@ -1,5 +1,6 @@
 using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Cluster.Events;
+using ActorDist.Core;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 using Akka.Event;
@@ -111,7 +112,11 @@ internal sealed class ScalingRequestActor : UntypedActor
                 case ScalingRequestMachine<IActorRef>.Output.Answer answer:
                     var reply = _telemetry.Answering(answer.Waiter, answer.Reply, wrote, ref cause);
                     if (!reply.IsFinal && Entities is { IsDiskFull: true })
+                    {
+                        BranchProbe.Reached(RareBranch.OwnerReportedFullDisk);
                         reply = reply with { OwnerDiskIsFull = true };
+                    }
+
                     if (isReplay && reply.Outcome == Outcome.Executed)
                         reply = reply with { IsReplay = true };
                     answer.Waiter.Tell(reply);

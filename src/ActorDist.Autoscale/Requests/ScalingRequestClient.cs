@@ -2,6 +2,7 @@ using System.Diagnostics;
 using ActorDist.Autoscale.Requests.Bypass;
 using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Cluster.Membership.Acceleration;
+using ActorDist.Core;
 using ActorDist.Management.Commands;
 using Akka.Actor;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
@@ -142,6 +143,7 @@ internal sealed class ScalingRequestClient(IActorRef region, ScalingRequestSetti
     /// <summary>Returns whether the call has ended. If the stand-in fails, the owner may still succeed.</summary>
     private async Task<bool> StandInAsync(Call call, OwnerBypass bypass)
     {
+        BranchProbe.Reached(RareBranch.OwnerBypassed);
         NoteSent(call);
         var outcome = bypass.ExecuteAsync((Submit)call.Message, settings.AnswerTimeout);
         await Task.WhenAny((Task)call.Answer, outcome);

@@ -6,6 +6,7 @@ using ActorDist.Cluster.Crdts.Replication;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Quorum.Storing;
 using ActorDist.Cluster.Storage;
+using ActorDist.Core;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
@@ -121,6 +122,7 @@ internal static class OfflineBackup
                 if (key.StartsWith(CrdtName.Prefix, StringComparison.Ordinal)
                     && states.Deserialize(stored).Data is var data && !DurableKeyChanged.IsTombstone(data))
                 {
+                    BranchProbe.Reached(RareBranch.CrdtReadOffline);
                     file.Add(ReplicatedPart.EntryOf(system, key, data));
                 }
 

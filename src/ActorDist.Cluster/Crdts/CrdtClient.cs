@@ -11,6 +11,7 @@ using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Storage;
 using ActorDist.Cluster.Telemetry;
+using ActorDist.Core;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
 using Akka.Actor;
@@ -306,6 +307,8 @@ internal sealed class CrdtClient(
         // Send the whole state if the delta depends on earlier ones: a text edit needs its predecessors, and a removal omits elements that
         // were already removed. A replica that lacks the earlier deltas would confirm an update that it cannot show.
         var sendsState = type.Family == CrdtFamily.State && (type.Name, act) is not ((not ("rw-set" or "dag"), "add") or ("map", "inc" or "dec"));
+        if (sendsState && level != CrdtLevel.Local)
+            BranchProbe.Reached(RareBranch.CrdtStateSentWhole);
         var answer = await AskAsync(_replicas.UpdateAsync(type.KeyOf(name.Name, part), Modify, level, cancellation, sendsState));
         switch (answer)
         {

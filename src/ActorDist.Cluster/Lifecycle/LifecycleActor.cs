@@ -4,6 +4,7 @@ using ActorDist.Cluster.Membership.Discovery;
 using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Registers.Rejoining;
+using ActorDist.Core;
 using ActorDist.Core.Lifecycle;
 using ActorDist.Core.Membership;
 using ActorDist.Management.Membership;
@@ -155,6 +156,7 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
         if (_cluster.SelfMember.Status is not MemberStatus.Down)
             return;
 
+        BranchProbe.Reached(RareBranch.ShutdownHurried);
         _ = CoordinatedShutdown.Get(Context.System).Run(CoordinatedShutdown.ClusterDowningReason.Instance);
 
         // The shutdown waits for the cluster daemon, which stops only after one or more leader steps. Requests fail meanwhile.

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.AkkaBindings;
+using ActorDist.Core;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Membership;
 using ActorDist.Management.Membership;
@@ -81,8 +82,13 @@ internal sealed class SeenPartition(List<Member> members, List<NodeDescription> 
             var isKnownLocally = observer.Equals(own) || isDisproved;
             var usesGossip = isQuarantined || !isKnownLocally;
 
+            if (!usesGossip)
+                continue;
+
             // The last report of a crashed member would make it look alive behind a broken link, and the link's other end could yield.
-            if (usesGossip && !HasCrashed(cluster, observer))
+            if (HasCrashed(cluster, observer))
+                BranchProbe.Reached(RareBranch.ReportOfCrashedMemberIgnored);
+            else
                 Add(observer, subject);
         }
 

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Membership;
+using ActorDist.Core;
 using Akka.Actor;
 using Akka.Cluster.Tools.Singleton;
 using Akka.Configuration;
@@ -28,6 +29,8 @@ internal sealed class SingletonGuardMailbox(Settings settings, Config config)
         {
             if (envelope.Message is not IClusterSingletonMessage || cluster.HasMemberAt(envelope.Sender.Path.Address))
                 Enqueue(receiver, envelope);
+            else
+                BranchProbe.Reached(RareBranch.ForeignHandOverDropped);
         }
     }
 }

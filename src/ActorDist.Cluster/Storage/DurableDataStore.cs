@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
 using ActorDist.Cluster.Tracing;
+using ActorDist.Core;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.DistributedData.Durable;
@@ -111,6 +112,7 @@ internal sealed class DurableDataStore : UntypedActor
         _retry = null;
         foreach (var (key, data) in _storage.Shortage is null ? _refused.ToList() : [])
         {
+            BranchProbe.Reached(RareBranch.CrdtStoredAfterFullDisk);
             HandleStore(new Store(key, data, reply: null));
             if (_refused.ContainsKey(key))
                 break;

@@ -224,6 +224,7 @@ internal sealed class ClusterSearch(
         var silent = report.MustReach.Except([options.Address]).Where(peer => !HasAnswered(peer)).ToList();
         if (silent.Count > 0)
         {
+            BranchProbe.Reached(RareBranch.JoinAwaitedLinks);
             var awaited = $"a connection to {string.Join(", ", silent)}, because a node must reach every member before it joins";
             Wait = (LifecycleState.AwaitingLinks, awaited);
             Attempts.AbandonIfTimedOut(view);

@@ -68,6 +68,7 @@ internal sealed class NodeLifecycle
                 break;
             case LinkBroken when _departure.Has(DepartureSteps.ShuttingDown) && view.Status is AkkaStatus.Up:
                 // Akka announces a shutdown only after the shard hand-off, which a broken link stalls. The other end must know in time.
+                BranchProbe.Reached(RareBranch.LeaveAnnouncedEarly);
                 _outputs.Add(new Leave());
                 break;
             case LostMajority loss:
@@ -159,6 +160,7 @@ internal sealed class NodeLifecycle
             return;
         }
 
+        BranchProbe.Reached(RareBranch.YieldedToQuarantine);
         Yield($"{_quarantining.Keys.First()} has removed it, and its own side has no majority of the replicas");
     }
 

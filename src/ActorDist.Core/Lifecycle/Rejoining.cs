@@ -136,6 +136,8 @@ internal sealed class Rejoining
         var rival = BestMember(others.Where(other => BelongsTo(self, other.Standing)));
         if (!hasMajority && rival is not null && (rival.HasMajority || rival.LowestDisk < lowest))
         {
+            if (!rival.HasMajority)
+                BranchProbe.Reached(RareBranch.MinoritiesMet);
             var reason = $"{rival.Standing.Self.Name} is in another Akka cluster, and this node's has no majority of the replicas";
             return RestartAfter(Settle, reason, step, now);
         }
@@ -198,6 +200,8 @@ internal sealed class Rejoining
         var isUnanimous = !HasSilentPeers && configuration.Members.All(member => supporters.Contains(member.Id));
         if (isSupported && (isUnanimous || now - _supportedSince >= Settle))
             return step with { Begin = true };
+        if (isSupported && configuration.Members.Length == 1)
+            BranchProbe.Reached(RareBranch.OnlyReplicaAwaitedPeers);
         if (candidate is not null)
             return step with { Waits = $"the other nodes to agree that {candidate.Value.Name} re-forms the cluster" };
 

@@ -84,7 +84,11 @@ internal sealed class PartitionView(
         }
 
         var extended = new PartitionView(all, replicas, links) { CountsOutsiders = true };
-        return extended.HasReplicaMajority(extended.Survivors()) ? extended : this;
+        if (!extended.HasReplicaMajority(extended.Survivors()))
+            return this;
+
+        BranchProbe.Reached(RareBranch.OutsiderCounted);
+        return extended;
 
         PartitionMember Describe(Outsider outsider)
         {

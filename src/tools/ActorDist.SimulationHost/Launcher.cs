@@ -17,9 +17,12 @@ internal static class Launcher
     {
         if (args is ["--bugs", var list, var folder, var first, var count, var tries, .. var names])
         {
-            var bugs = SeededBug.Parse(await File.ReadAllTextAsync(list)).IntersectBy(names, bug => bug.Name, StringComparer.Ordinal);
-            return await new BugSearch(folder).RunAsync([.. bugs], [.. Enumerable.Range(Number(first), Number(count))], Number(tries));
+            var bugs = await SeededBug.ReadAsync(list, names);
+            return await new BugSearch(folder).RunAsync(bugs, [.. Enumerable.Range(Number(first), Number(count))], Number(tries));
         }
+
+        if (args is ["--plans", var file, var runs, .. var chosen])
+            return await PlanAudit.RunAsync(await SeededBug.ReadAsync(file, chosen), runs);
 
         if (args is not [var argument and not "--help"])
             return Reject("Usage: actordist-sim FOLDER | --prepare | --compile. Use it through: lab.sh simulate cluster");

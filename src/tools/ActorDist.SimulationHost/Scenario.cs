@@ -1,4 +1,3 @@
-using System.Text.Json;
 using ActorDist.Core;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
@@ -55,7 +54,7 @@ internal sealed class Scenario
     private readonly DiskAudit _disks;
     private readonly WorkloadRun _runner;
     private readonly List<(string Name, ISoakWorkload Clients)> _workloads;
-    private readonly Dictionary<RareBranch, int> _probes = Enum.GetValues<RareBranch>().ToDictionary(branch => branch, _ => 0);
+    private readonly BranchCounts _branches = new();
     private List<WorkloadResult>? _results;
     private MessageCounts? _messages;
     private Verification.Judgements.Judgement? _worst;
@@ -67,7 +66,7 @@ internal sealed class Scenario
         if (plan.Settings.Contains("actordist.storage.keep-free=0", StringComparer.Ordinal))
             _ = windows.Begin(Exemption.NoReserve);
         NodeLog.ErrorSink = _monitor;
-        BranchProbe.Listener = branch => _probes[branch]++;
+        BranchProbe.Listener = _branches.Add;
         if (plan.TinyLimit is { } limit)
             TinyLimits.ApplyShared(limit);
         var cluster = ClusterSpec.Of(plan.Nodes, plan.Profile, freePorts: false, plan.Settings);
@@ -129,7 +128,7 @@ internal sealed class Scenario
             Messages = _messages,
             Operations = results.Sum(each => each.Operations.Count),
             Faults = _run.Faults.Count(fault => fault.Evidence.Count > 0),
-            Probes = _probes.ToDictionary(each => JsonNamingPolicy.KebabCaseLower.ConvertName($"{each.Key}"), each => each.Value, StringComparer.Ordinal),
+            Probes = _branches.ByName,
             Timeline = verdict == Verdict.Held ? [] : [.. timeline.Around(_worst)],
             Report = reports ? WriteReport(results, verdict, reason) : null,
         };
@@ -229,7 +228,10 @@ internal sealed class Scenario
 
         // The final checks inject faults too, and those must have had an effect.
         var final = Worst();
-        return final.Verdict == Checked.Held ? (Verdict.Held, null) : (Verdict.Unknown, final.Sentence);
+        if (final.Verdict != Checked.Held)
+            return (Verdict.Unknown, final.Sentence);
+
+        return _branches.FindMissed(_plan.Reaches) is { } missed ? (Verdict.Unknown, missed) : (Verdict.Held, null);
 
         Verification.Judgements.Judgement Worst() => new RunCoverage().Faults(_run.Faults)
             .Apply(_results.SelectMany(each => each.Judgements, (each, judgement) => judgement with { Sentence = $"{each.Name}: {judgement.Sentence}" }));

@@ -74,6 +74,22 @@ public sealed class HurrySpec : IAsyncLifetime
         await AnswersAsync(region, "in another shard", AkkaTicks.RegionRetry, () => system.ActorSelection(Coordinator).Tell(AkkaTicks.CoordinatorReady));
     }
 
+    /// <summary>Akka's rebalance worker sends the order, and gives up when its receive timeout expires.</summary>
+    [Fact]
+    public async Task A_rebalance_ends_at_once_if_its_hand_off_order_cannot_be_delivered()
+    {
+        var system = Start(StandingTime);
+        var accelerator = system.ActorOf(ShardAccelerator.Props());
+        await accelerator.Ask<ActorIdentity>(new Identify("subscribed"), Cancel);
+        var deadRegion = system.ActorOf(Props.Create<Echo>());
+        system.Stop(deadRegion);
+        await deadRegion.WatchAsync(Cancel);
+
+        var reply = deadRegion.Ask<object>(ShardHomes.HandOffOrders("7").Single(AkkaTicks.HandOff.IsInstanceOfType), Cancel);
+
+        Assert.IsType<ReceiveTimeout>(await reply.WaitAsync(TimeSpan.FromSeconds(20), Cancel));
+    }
+
     private static async Task AnswersAsync(IActorRef region, string entity, object tick, Action? beside = null)
     {
         var answer = region.Ask<string>(entity, Cancel);

@@ -166,6 +166,19 @@ public sealed class NodeLifecycleTests
     }
 
     [Fact]
+    public void An_answer_from_before_a_possible_cut_does_not_let_a_node_join()
+    {
+        var second = ReportOfMember(Second, disk: 1);
+        var namesThird = second with { Report = second.Report with { MustReach = [N2, new("n3")] } };
+        Handle(ReportOfMember(Third, disk: 2));
+        Assert.Empty(Run(1_500).OfType<Join>());
+
+        Assert.Empty(Handle(namesThird).Concat(Run(200)).OfType<Join>());
+
+        Assert.Single(Handle(ReportOfMember(Third, disk: 2)).Concat(Run(500)).OfType<Join>());
+    }
+
+    [Fact]
     public void A_node_without_a_majority_joins_through_a_seed_that_does_not_run_ActorDist()
     {
         _lifecycle = new(Options with { AllowsPlainMembers = true }, now: 0);

@@ -2,24 +2,31 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Simulation;
 
-/// <summary>Runs each written plan by itself, with the command that replays it.</summary>
 [FullTier]
-public sealed class RegressionPlanSpec : ClusterSimulationTest
+public sealed class RegressionPlanSpec : WrittenPlanTest
 {
     private const string Plans = "tests/simulation-plans";
     private const string Canaries = ".ci/canaries";
 
-    public static TheoryData<string> NamesIn(string folder) =>
-        [.. Directory.GetFiles(Path.Combine(Script.Root, folder)).Select(file => Path.GetFileNameWithoutExtension(file))];
-
     [Theory]
     [MemberData(nameof(NamesIn), Plans)]
-    public async Task A_plan_that_once_failed_holds(string name)
-    {
-        var run = await SimulateAsync([], 0, "--plan", FileOf(Plans, name), "--report", ReportOf(name));
+    public Task A_plan_that_once_failed_reaches_its_fix_and_holds(string name) => AssertHoldsAsync(Plans, name);
 
-        Assert.Equal("held", (string?)run["verdict"]);
-        Directory.Delete(ReportOf(name), recursive: true);
+    [Fact]
+    public async Task A_plan_that_misses_its_branch_is_unknown()
+    {
+        var plan = Folder["plan.json"];
+        const string WithoutFaults = """
+            {
+              "seed": 1, "nodes": 3, "growsFromOne": false, "profile": "production", "settings": [], "workloads": ["registers"], "think": 2,
+              "faults": [], "reaches": ["crash-proven"]
+            }
+            """;
+        await File.WriteAllTextAsync(plan, WithoutFaults, TestContext.Current.CancellationToken);
+
+        var run = await SimulateAsync([], 3, "--plan", plan, "--report", Folder["report"]);
+
+        Assert.StartsWith("reaches: the run never reached crash-proven", (string?)run["reason"], StringComparison.Ordinal);
     }
 
     /// <summary>A canary runs a broken node. Its file is named after the check that must notice.</summary>
@@ -31,9 +38,4 @@ public sealed class RegressionPlanSpec : ClusterSimulationTest
 
         Assert.StartsWith($"{check}:", (string?)run["reason"], StringComparison.Ordinal);
     }
-
-    private static string FileOf(string folder, string name) => Path.Combine(Script.Root, folder, $"{name}.json");
-
-    /// <summary>Outside the test's folder, so that the logs of a failure stay.</summary>
-    private static string ReportOf(string name) => Path.Combine(Script.Root, "artifacts/test-results/plans", name);
 }

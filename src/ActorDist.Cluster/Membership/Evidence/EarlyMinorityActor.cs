@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorDist.Core;
 using ActorDist.Core.Lifecycle;
 using ActorDist.Core.Membership;
 using Akka.Actor;
@@ -59,7 +60,10 @@ internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
     {
         var partition = SeenPartition.Of(_cluster)?.ForEarlyStop();
         if (partition is { HasConfirmedLinks: true })
+        {
+            BranchProbe.Reached(RareBranch.BrokenLinkConfirmed);
             Context.System.EventStream.Publish(new LifecycleInput.LinkBroken());
+        }
         return _rule.HasLasted(partition is { ExcludesSelf: true }, isJoining, now) ? partition!.Describe() : null;
     }
 

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using ActorDist.Cluster.Membership.Acceleration;
+using ActorDist.Core;
 using ActorDist.Core.Membership;
 using ActorDist.Management.Membership;
 using Akka.Actor;
@@ -292,6 +293,7 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
     {
         if (_members.Keys.FirstOrDefault(member => KeyOf(member) == key) is not { } victim)
             return;
+        BranchProbe.Reached(RareBranch.CrashProven);
         Context.System.EventStream.Publish(new QuarantinedEvent(victim.Address, victim.Uid));
         _cluster.Down(victim.Address);
         TellAll(new Decision(_self, key));

@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Replication;
+using ActorDist.Core;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Consensus.Collection;
 using ActorDist.Core.StateMachines;
@@ -62,6 +63,7 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
         }
         catch (OperationCanceledException)
         {
+            BranchProbe.Reached(RareBranch.CollectorOutlivedReplica);
             _log.Debug("Tombstones were not collected, because the replica has stopped");
         }
 

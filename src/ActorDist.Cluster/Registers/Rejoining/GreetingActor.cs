@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Registers.Replication;
+using ActorDist.Core;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Event;
@@ -60,6 +61,8 @@ internal sealed class GreetingActor : ReceiveActor, IWithTimers
 
         _rounds++;
         var greetsSilentPeers = _rounds <= EagerRounds || _rounds % RoundsPerRetry == 0;
+        if (_rounds > EagerRounds && _directory.Contacts.Count > 0)
+            BranchProbe.Reached(RareBranch.OutsiderGreeted);
         var contacts = _directory.Contacts.Select(contact => Address.Parse(contact.Node.Address));
         foreach (var peer in greetsSilentPeers ? contacts.Union(KnownPeers()) : contacts)
             Greet(self, peer, isAnswer: false);

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using ActorDist.Core;
 using ActorDist.NodeVerification.Simulation.Failover;
 using ActorDist.NodeVerification.Workloads;
 using ActorDist.Testbed.Processes;
@@ -60,6 +61,9 @@ internal sealed record ClusterPlan(
 
     /// <summary>The exits and shard placements that a written plan requires.</summary>
     public IReadOnlyList<Expectation> Expect { get; init; } = [];
+
+    /// <summary>The branches that a regression plan is about. A run that misses one is unknown.</summary>
+    public IReadOnlyList<RareBranch> Reaches { get; init; } = [];
 
     /// <inheritdoc cref="WorkloadPlace.RegisterClients"/>
     public int? RegisterClients { get; init; }

@@ -9,11 +9,13 @@ internal static class RegressionPlans
 {
     private const string Prefix = "plans/";
 
+    /// <summary>The plans and the scenarios, by their file names without the extension.</summary>
+    public static IReadOnlyDictionary<string, ClusterPlan> ByName { get; } = typeof(RegressionPlans).Assembly.GetManifestResourceNames()
+        .Where(name => name.StartsWith(Prefix, StringComparison.Ordinal))
+        .ToDictionary(name => name[Prefix.Length..], Read, StringComparer.Ordinal);
+
     public static IReadOnlyList<ClusterPlan> All { get; } =
-    [
-        .. typeof(RegressionPlans).Assembly.GetManifestResourceNames()
-            .Where(name => name.StartsWith(Prefix, StringComparison.Ordinal)).Order(StringComparer.Ordinal).Select(Read),
-    ];
+        [.. ByName.OrderBy(each => each.Key, StringComparer.Ordinal).Select(each => each.Value)];
 
     /// <summary>Shifts a plan against the nodes' timers. If it expects no particular outcome, each fault also moves by itself.</summary>
     public static ClusterPlan Vary(ClusterPlan plan, Random random)
@@ -27,6 +29,7 @@ internal static class RegressionPlans
         });
         return plan with
         {
+            Reaches = [],
             Faults = [.. faults.OrderBy(fault => fault.At)],
             Bursts = [.. plan.Bursts.Select(burst => burst with { At = Math.Round(burst.At + shift, 3) })],
             Expect = [.. plan.Expect.Select(expectation => expectation with { At = Math.Round(expectation.At + shift, 3) })],

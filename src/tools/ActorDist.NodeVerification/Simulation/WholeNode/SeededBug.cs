@@ -3,14 +3,14 @@ namespace ActorDist.NodeVerification.Simulation.WholeNode;
 /// <summary>An entry of <c>tests/seeded-bugs.txt</c>, without its edits.</summary>
 /// <param name="Name">The name of its switch.</param>
 /// <param name="Checks">The checks that can notice it.</param>
-/// <param name="Promises">Quotations from the documentation that it makes untrue.</param>
-internal sealed record SeededBug(string Name, string[] Checks, string[] Promises)
+/// <param name="Plans">The regression plans that must be violated while it is on.</param>
+internal sealed record SeededBug(string Name, string[] Checks, string[] Plans)
 {
-    public static IEnumerable<SeededBug> Parse(string text) => text.Split("\nbug ").Skip(1).Select(entry => new SeededBug(
-        entry.Split(':')[0], [.. Values(entry, "by ").SelectMany(line => line.Split(' '))], [.. Values(entry, "breaks ")]));
+    public static IEnumerable<SeededBug> Parse(string text) => text.Split("\nbug ").Skip(1)
+        .Select(entry => new SeededBug(entry.Split(':')[0], Words(entry, "by "), Words(entry, "plan ")));
 
-    public static IEnumerable<string> Values(string text, string keyword) =>
-        text.Split('\n').Where(line => line.StartsWith(keyword, StringComparison.Ordinal)).Select(line => line[keyword.Length..].Trim());
+    public static async Task<IReadOnlyList<SeededBug>> ReadAsync(string file, IEnumerable<string> names) =>
+        [.. Parse(await File.ReadAllTextAsync(file)).IntersectBy(names, bug => bug.Name, StringComparer.Ordinal)];
 
     /// <summary>
     /// The seeds that reached the switch and ran one of the checks. The first is cheap, because most bugs show at once. The others have the
@@ -26,4 +26,10 @@ internal sealed record SeededBug(string Name, string[] Checks, string[] Promises
 
         int Hits(ClusterOutcome run) => run.Switches?.GetValueOrDefault(Name) ?? 0;
     }
+
+    private static string[] Words(string entry, string keyword) =>
+    [
+        .. entry.Split('\n').Where(line => line.StartsWith(keyword, StringComparison.Ordinal))
+            .SelectMany(line => line[keyword.Length..].Trim().Split(' ')),
+    ];
 }
