@@ -2,7 +2,7 @@
 # Builds in Release and runs tests.
 #   test.sh                             the default tier; needs only the .NET SDK
 #   test.sh --full                      the full tier: every test that the default tier leaves out
-#   test.sh --gate                      the part of the full tier that gates a commit: all but the classes in tests/scheduled.txt
+#   test.sh --gate                      the part of the full tier that gates a commit: the tests in tests/gate.txt
 #   test.sh --full --shard 2/4          the second quarter of the full tier, by the times that test-shards.sh has recorded
 #   test.sh --full --install            first installs the tools that the full tier uses (apt-get as root, and npm)
 #   test.sh --fast                      the default tier without processes and actor systems
@@ -67,6 +67,7 @@ while [[ $# -gt 0 ]]; do
   shift
 done
 [[ -z $shard || $tier == full ]] || refuse "--shard requires --full."
+[[ $tier != gate || -z $filter${projects[*]:-} ]] || refuse "--gate takes no project and no --filter."
 [[ -n $tier$filter || ${#projects[@]} -gt 0 ]] || tier=default
 [[ ${#projects[@]} -gt 0 ]] || projects=(${all[@]+"${all[@]}"})
 
@@ -97,11 +98,7 @@ selection=()
 case $tier in
   default) selection+=(--filter-not-trait tier=full) ;;
   fast) selection+=(--filter-not-trait tier=full speed=slow) ;;
-  full) selection+=(--filter-trait tier=full) ;;
-  gate)
-    selection+=(--filter-trait tier=full --filter-not-class)
-    while IFS= read -r name; do selection+=("$name"); done < <(grep -v '^#' tests/scheduled.txt)
-    ;;
+  full | gate) selection+=(--filter-trait tier=full) ;;
 esac
 
 # methods_of PROJECT FILTER...: the full names of the matching test methods, sorted.
@@ -110,10 +107,28 @@ methods_of() {
     sed -nE 's/^ *([^[:space:]]+\.[^[:space:].]+)[[:space:]]*$/\1/p' | sort -u
 }
 
-if [[ -n $shard ]]; then
+selected_methods() {
+  local name
   for name in ${projects[@]+"${projects[@]}"}; do
     methods_of "$name" ${selection[@]+"${selection[@]}"}
-  done | scripts/dev/test-shards.sh "$shard" "$shards" >"$results/classes.txt"
+  done
+}
+
+if [[ $tier == gate ]]; then
+  selected_methods >"$results/full-tier.txt"
+  selection=(--filter-trait tier=full --filter-method)
+  while IFS= read -r name; do
+    if grep -qxF "$name" "$results/full-tier.txt"; then
+      selection+=("$name")
+    elif grep -qF "$name." "$results/full-tier.txt"; then
+      selection+=("$name.*")
+    else
+      # A renamed test must not leave the gate unnoticed.
+      refuse "tests/gate.txt lists $name, which is no class or method of the full tier."
+    fi
+  done < <(grep '^[^#]' tests/gate.txt)
+elif [[ -n $shard ]]; then
+  selected_methods | scripts/dev/test-shards.sh "$shard" "$shards" >"$results/classes.txt"
   classes=()
   while IFS= read -r name; do classes+=("$name"); done <"$results/classes.txt"
   [[ ${#classes[@]} -gt 0 ]] || refuse "Shard $shard/$shards has no tests. Use fewer shards."

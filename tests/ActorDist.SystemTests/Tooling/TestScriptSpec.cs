@@ -51,6 +51,7 @@ public sealed class TestScriptSpec : IDisposable
     [InlineData("--shard 1/4", "--shard requires --full")]
     [InlineData("--fast --full", "one of --fast, --gate and --full")]
     [InlineData("--gate --shard 1/4", "--shard requires --full")]
+    [InlineData("--gate Core", "--gate takes no project")]
     [InlineData("Cor", "Unknown test project 'Cor'")]
     public async Task Bad_options_are_rejected(string options, string error)
     {
