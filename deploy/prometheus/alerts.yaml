@@ -125,6 +125,21 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.instance }} has less than 10% free"
           description: Free some space. A node with a full disk rejects writes.
+      - alert: ActorDistDiskFillsUp
+        # The highest value of each 5 minutes hides the temporary files of compactions.
+        expr: predict_linear(max_over_time(actordist_disk_free_bytes{job="actordist"}[5m])[30m:1m], 12 * 3600) < 0
+        for: 45m
+        labels: {severity: warning}
+        annotations:
+          summary: "At its present rate, the disk of {{ $labels.instance }} is full within 12 hours"
+          description: Free some space or enlarge the volume. Idempotency records grow for a day after the write rate has risen.
+      - alert: ActorDistKeysRunOut
+        expr: actordist_idempotency_keys{job="actordist"} > 0.8 * actordist_idempotency_max_keys{job="actordist"}
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has used over 80% of its space for idempotency keys"
+          description: At 100%, writes with a new key are rejected. Free some disk space, or raise max-keys if it is set.
       - alert: ActorDistCertificateExpires
         expr: min by (instance, actordist_door) (actordist_certificate_remaining_seconds{job="actordist"}) < 14 * 86400
         labels: {severity: warning}

@@ -18,6 +18,8 @@ public sealed class DoctorSpec() : ClusterTest(RealCluster.Of(3, Downing.Off, "a
         await Cluster.PbmAsync(first, "crdt", "inc", "-k", "hits", "-t", "pncounter");
         await BecomesAsync("budgets", "critical", "1 of 1 CRDT keys");
         Assert.Contains("1 of 1 CRDT keys", string.Concat(await first.Client.ReasonsAsync(Cancellation)), StringComparison.Ordinal);
+        var services = (await client.AskAsync("v1/health", Cancellation))!["services"]!;
+        Assert.Equal(("available", "partial"), ((string?)services["registers"], (string?)services["crdts"]));
 
         await client.DoAsync(HttpMethod.Put, "v1/faults/clock", new() { ["node"] = "n2", ["skew"] = "60s" }, Cancellation);
         await BecomesAsync("clocks", "warning", "n2 is at least");

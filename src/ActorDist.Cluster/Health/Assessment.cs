@@ -91,7 +91,7 @@ internal sealed record Assessment(
             ("registers", "registers", Here(registers)),
             ("requests", "scaling requests", Here(requests)),
             ("quorum-store", quorum == Available ? "quorum store" : "quorum store with default r and w", Here(quorum)),
-            ("crdts", "local CRDT access", Here(HasLoadedCrdts ? Available : Unavailable)),
+            ("crdts", "local CRDT access", Here(Crdts())),
         ];
 
         bool DependsOnKey() => HasOwnReplicas() || hasFullDisk || Size(Bucket.PR) + Size(Bucket.PW) > 0 || Size(Bucket.R) != Size(Bucket.W);
@@ -100,9 +100,20 @@ internal sealed record Assessment(
 
         int Size(QuorumSize size) => size.Resolve(Math.Min(Bucket.N, Replicas.Members.Length), QuorumSize.Default);
 
-        Availability Here(Availability state) => Probe is { RejectsWrites: true } ? Unavailable
-            : state == Available && Nodes.Any(node => IsSelf(node.Name) && !node.CanWrite) ? Partial
-            : state;
+        Availability Crdts()
+        {
+            if (!HasLoadedCrdts)
+                return Unavailable;
+            return Probe is { RejectsNewCrdts: true } ? Partial : Available;
+        }
+
+        Availability Here(Availability state)
+        {
+            if (Probe is { RejectsWrites: true })
+                return Unavailable;
+            var rejectsSome = Probe is { RejectsNewKeys: true } || Nodes.Any(node => IsSelf(node.Name) && !node.CanWrite);
+            return state == Available && rejectsSome ? Partial : state;
+        }
     }
 
     private SeenNode[] Seen()

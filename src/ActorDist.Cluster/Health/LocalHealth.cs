@@ -10,4 +10,11 @@ internal sealed record LocalHealth(string Name, string StartCommand, Func<bool> 
 /// <param name="ReadsQuorum">Whether a linearizable read succeeded.</param>
 /// <param name="NotReady">Why /ready returns 503, or null.</param>
 /// <param name="RejectsWrites">Whether the node awaits a restore, or is in a second cluster.</param>
-internal sealed record HealthProbe(bool ReadsQuorum, string? NotReady, bool RejectsWrites = false);
+internal sealed record HealthProbe(bool ReadsQuorum, string? NotReady, bool RejectsWrites = false)
+{
+    /// <summary>Whether the node is at its limit of idempotency keys. A write to any service can have a key.</summary>
+    public bool RejectsNewKeys { get; init; }
+
+    /// <summary>Whether the node is at its limit of CRDTs.</summary>
+    public bool RejectsNewCrdts { get; init; }
+}

@@ -11,6 +11,7 @@ internal static class NodeChecks
     public const string FreeSomeSpace = "Free some space or enlarge the volume.";
 
     private const long AmpleBytes = 10L << 30;
+    private const double NoticeHours = 12;
     private static readonly TimeSpan RenewalNotice = TimeSpan.FromDays(30);
 
     /// <summary>Warns well before the storage reaches its reserve, which is at most a twentieth of the disk.</summary>
@@ -18,6 +19,16 @@ internal static class NodeChecks
         free < Math.Min(total / 10, Math.Max(AmpleBytes, 2 * keepFree))
             ? new(Disk, Warning, $"The disk is nearly full, with {free >> 20} of {total >> 20} MiB free.", FreeSomeSpace)
             : new(Disk, Ok, "There is enough free space.");
+
+    /// <summary>A large disk that fills fast passes the threshold of <see cref="FreeSpace"/> only shortly before it is full.</summary>
+    public static HealthFinding? Forecast(double? hoursLeft)
+    {
+        if (hoursLeft is not < NoticeHours)
+            return null;
+        var message = FormattableString.Invariant(
+            $"The disk is filling up. At its present rate, writes are rejected in {hoursLeft:0.#} h.");
+        return new(Disk, Warning, message, FreeSomeSpace);
+    }
 
     public static HealthFinding SyncTime(TimeSpan slowest) => slowest >= TimeSpan.FromSeconds(1)
         ? new("disk-latency", Warning, $"The disk is slow: a write took {(long)slowest.TotalMilliseconds} ms.", "Check its other load.")
@@ -63,5 +74,5 @@ internal static class NodeChecks
     public static HealthFinding Hints(long used, long limit) =>
         Budget("hints", used, limit, "Bring back the missing replicas, or raise actordist.quorum.max-hints.");
 
-    private static HealthFinding WithinBudgets => new("budgets", Ok, "Usage is below 80% of each limit.");
+    public static HealthFinding WithinBudgets => new("budgets", Ok, "Usage is below 80% of each limit.");
 }

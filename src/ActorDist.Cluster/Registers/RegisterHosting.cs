@@ -100,6 +100,7 @@ internal static class RegisterHosting
             var directory = provider.GetRequiredService<NodeDirectory>();
             return new KeySpellings(() => directory.Nodes.Any(node => !node.UnquotesKeys));
         });
+        services.AddSingleton<RecordSpace>();
         services.AddSingleton<IdempotencyStore>();
         services.AddSingleton<IdempotentOperations>();
         services.AddSingleton<IConsensus>(provider => provider.GetRequiredService<IdempotentOperations>());
@@ -167,7 +168,7 @@ internal static class RegisterHosting
                 system.ActorOf(GreetingActor.Props(engine, directory, services.GetService<PeersFile>()!), GreetingActor.Name);
             if (options.Settings.CollectAfter > TimeSpan.Zero)
             {
-                var collector = TombstoneCollector.Props(engine, store, directory, options, receipts, idempotency.Acknowledged, EndAsync);
+                var collector = TombstoneCollector.Props(engine, store, directory, options, idempotency, EndAsync);
                 system.ActorOf(collector, "tombstone-collector");
             }
 

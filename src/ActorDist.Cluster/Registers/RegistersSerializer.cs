@@ -119,6 +119,8 @@ internal sealed class RegistersSerializer : ProtobufSerializer
             schema.Copied = copied;
         if (content.LastQuorumContact is { } contact)
             schema.LastQuorumContact = (long)contact.TotalMilliseconds;
+        if (report.SpareBytes is { } spare)
+            schema.SpareBytes = spare;
         return schema;
     }
 
@@ -132,7 +134,8 @@ internal sealed class RegistersSerializer : ProtobufSerializer
         schema.HasCopied ? schema.Copied : null,
         schema.CopyDone,
         schema.BusyRegisters,
-        schema.HasLastQuorumContact ? TimeSpan.FromMilliseconds(schema.LastQuorumContact) : null));
+        schema.HasLastQuorumContact ? TimeSpan.FromMilliseconds(schema.LastQuorumContact) : null),
+        schema.HasSpareBytes ? schema.SpareBytes : null);
 
     private static Schema.Inspection Encode(ReplicaProtocol.Inspection inspection)
     {

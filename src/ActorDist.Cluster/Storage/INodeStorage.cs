@@ -17,6 +17,9 @@ internal interface INodeStorage
     /// <summary>The reason to reject new writes, or null if there is enough free space. A reserve remains for unavoidable writes.</summary>
     string? Shortage => null;
 
+    /// <summary>The free bytes above that reserve, or null if they are not monitored.</summary>
+    long? SpareBytes => null;
+
     /// <summary>Disk health statistics, or null if there is no real disk.</summary>
     StorageHealth? Health => null;
 

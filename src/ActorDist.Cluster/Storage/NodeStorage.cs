@@ -29,7 +29,7 @@ internal sealed partial class NodeStorage : INodeStorage, IDisposable
         string path, RocksDbDatabase db, SyncedSequenceFile mark, RecoveredJournal remains, ulong logged, NodeStorageOptions options,
         Action<StorageFailedException> onFatal)
     {
-        _room = new FreeSpaceMonitor(path, options.KeepFree);
+        _room = new FreeSpaceMonitor(path, options.KeepFree, options.FreeBytesOf);
         _path = path;
         _db = db;
         _mark = mark;
@@ -47,6 +47,9 @@ internal sealed partial class NodeStorage : INodeStorage, IDisposable
 
     /// <inheritdoc/>
     public string? Shortage => _room.Shortage;
+
+    /// <inheritdoc/>
+    public long? SpareBytes => _room.SpareBytes;
 
     /// <inheritdoc/>
     public StorageHealth? Health => new StorageHealth(_times.Slowest);
@@ -98,7 +101,8 @@ internal sealed partial class NodeStorage : INodeStorage, IDisposable
     }
 
     /// <summary>Returns the reason that a storage in this directory would reject writes, or null if there is enough free space.</summary>
-    public static string? ShortageOf(string path, NodeStorageOptions options) => new FreeSpaceMonitor(path, options.KeepFree).Shortage;
+    public static string? ShortageOf(string path, NodeStorageOptions options) =>
+        new FreeSpaceMonitor(path, options.KeepFree, options.FreeBytesOf).Shortage;
 
     /// <inheritdoc/>
     public IColumnFamily OpenColumnFamily(string name)

@@ -44,6 +44,9 @@ internal sealed record NodeStorageOptions
     /// <summary>The shortest pause between two searches for deleted data.</summary>
     internal TimeSpan ReclaimInterval { get; init; } = TimeSpan.FromSeconds(30);
 
+    /// <summary>Measures the free space. Tests replace it, because filling a real disk takes root.</summary>
+    internal Func<DriveInfo, long> FreeBytesOf { get; init; } = static disk => disk.AvailableFreeSpace;
+
     /// <summary>Reads the <c>actordist.storage</c> section, using defaults for missing settings.</summary>
     /// <exception cref="ConfigurationException">A value is invalid or out of range.</exception>
     public static NodeStorageOptions FromConfig(Config section)

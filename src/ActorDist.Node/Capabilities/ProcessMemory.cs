@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Faults.Control;
+using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Registers.OldCopies;
 
 namespace ActorDist.Node.Capabilities;
@@ -10,6 +11,7 @@ internal sealed class ProcessMemory
     private readonly FaultMemory _faults = new();
     private readonly AdmissionMemory _admission = new();
     private readonly RestoreMemory _restore = new();
+    private readonly DiskTrend _disk = new();
 
     /// <summary>How often the node has ended its actor system to start another. Failed attempts to start it are not counted.</summary>
     public long Returns { get; private set; }
@@ -17,5 +19,5 @@ internal sealed class ProcessMemory
     public void CountReturn() => Returns++;
 
     public IServiceCollection AddTo(IServiceCollection services) =>
-        services.AddSingleton(this).AddSingleton(_faults).AddSingleton(_admission).AddSingleton(_restore);
+        services.AddSingleton(this).AddSingleton(_faults).AddSingleton(_admission).AddSingleton(_restore).AddSingleton(_disk);
 }

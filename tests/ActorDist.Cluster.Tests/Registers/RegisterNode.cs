@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Events;
@@ -36,6 +37,9 @@ internal sealed class RegisterNode : IAsyncDisposable
 
     /// <summary>Completes with the reason if the node asks for a restart in order to rejoin its cluster.</summary>
     public Task<string> StartsAgain { get; }
+
+    /// <summary>The free space that the storage sees, or null for that of the real disk.</summary>
+    public required StrongBox<long?> FreeBytes { get; init; }
 
     public IRegisters Registers => Part<IRegisters>();
 
@@ -84,7 +88,9 @@ internal sealed class RegisterNode : IAsyncDisposable
         CancellationToken cancel)
     {
         var directory = DataDirectory.Open(data, name);
-        var storage = NodeStorage.Open(directory.StoragePath, new NodeStorageOptions(), _ => { });
+        var freeBytes = new StrongBox<long?>();
+        var options = new NodeStorageOptions { FreeBytesOf = disk => freeBytes.Value ?? disk.AvailableFreeSpace };
+        var storage = NodeStorage.Open(directory.StoragePath, options, _ => { });
         var startsAgain = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
         var builder = new HostBuilder()
             .ConfigureServices(services => more?.Invoke(services))
@@ -122,7 +128,7 @@ internal sealed class RegisterNode : IAsyncDisposable
             .AddRecipes()
             .AddBackups()
             .StartQuorum(quorum is not null)));
-        var node = new RegisterNode(directory, storage, builder.Build(), startsAgain.Task);
+        var node = new RegisterNode(directory, storage, builder.Build(), startsAgain.Task) { FreeBytes = freeBytes };
         await node._host.StartAsync(cancel);
         node.Address = AkkaCluster.Get(node.System).SelfAddress;
         await AkkaCluster.Get(node.System).JoinAsync(seed ?? node.Address, cancel);

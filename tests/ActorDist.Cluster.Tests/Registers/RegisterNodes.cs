@@ -89,11 +89,13 @@ internal sealed class RegisterNodes : IAsyncDisposable
             _seed = _running.Values.FirstOrDefault()?.Address;
     }
 
+    public string StoragePath(string name) => Path.Combine(_data[name], "storage");
+
     /// <summary>Deletes the data directory of a stopped node.</summary>
     public void WipeDisk(string name) => Directory.Delete(_data[name], recursive: true);
 
     /// <summary>Deletes the storage of a stopped node, but keeps its identity file.</summary>
-    public void LoseStorage(string name) => Directory.Delete(Path.Combine(_data[name], "storage"), recursive: true);
+    public void LoseStorage(string name) => Directory.Delete(StoragePath(name), recursive: true);
 
     public async ValueTask DisposeAsync()
     {

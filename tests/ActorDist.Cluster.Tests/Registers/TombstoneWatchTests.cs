@@ -25,29 +25,37 @@ public sealed class TombstoneWatchTests
     [Fact]
     public void Collection_keeps_up_with_a_thousand_deletions_per_second_and_respects_the_minimum_age()
     {
-        Run(seconds: 60, perSecond: 1000, keyed: []);
+        Run(seconds: 60, perSecond: 1000);
         Assert.InRange(_disk.Count - Staying, 10_000, 25_000);
     }
 
     [Fact]
     public void Rare_deletions_are_collected_by_scanning_one_page_per_second()
     {
-        Run(seconds: 120, perSecond: 1, keyed: []);
+        Run(seconds: 120, perSecond: 1);
         Assert.InRange(_looked, 120, 121);
         Assert.InRange(_disk.Count - Staying, 10, 17);
     }
 
     [Fact]
-    public void Tombstones_with_idempotency_records_are_collected_at_one_batch_per_second()
+    public void Tombstones_among_a_day_of_idempotency_records_are_collected_faster_than_a_thousand_per_second()
     {
-        Run(seconds: 30, perSecond: 1000, keyed: [new OperationRecord(new OpId(1, 1), 0, 1, default)]);
-        Assert.InRange(_deletedAt.Count - (_disk.Count - Staying), 256, 256 * 20);
+        const int Expired = 10_000;
+        _disk.Clear();
+        for (var i = 0; i < 26 * Expired; i++)
+            _disk.Add(i % 26 == 0 ? Deleted($"b{i:D7}") : Live($"b{i:D7}"));
+
+        var watch = new TombstoneWatch(List, Age) { SeeksScattered = true };
+        for (; _now < Age + (Expired / 2); _now += watch.Pause)
+            _disk.ExceptWith(watch.Step(_now, Expired));
+
+        Assert.Equal(25 * Expired, _disk.Count);
     }
 
     [Fact]
     public void Without_deletions_the_disk_is_scanned_only_once()
     {
-        Run(seconds: 120, perSecond: 0, keyed: []);
+        Run(seconds: 120, perSecond: 0);
         Assert.Equal(6, _looked);
     }
 
@@ -67,16 +75,18 @@ public sealed class TombstoneWatchTests
 
     private static StoredKey Live(string name) => new(new RegisterKey($"register/{name}"), null, []);
 
-    private void Run(int seconds, int perSecond, OperationRecord[] keyed)
+    private static StoredKey Deleted(string name) => Live(name) with { Tombstone = new Tombstone(Live(name).Key, 2, OpId.None) };
+
+    private void Run(int seconds, int perSecond)
     {
-        var watch = new TombstoneWatch(List, Age);
+        var watch = new TombstoneWatch(List, Age) { SeeksScattered = true };
         for (; _now < seconds * 1000L; _now += watch.Pause)
         {
             while (_deletedAt.Count < _now * perSecond / 1000)
             {
-                var key = new RegisterKey($"register/job{_deletedAt.Count:D7}");
-                _deletedAt.Add(key, _now);
-                _disk.Add(new StoredKey(key, new Tombstone(key, 2, OpId.None), keyed));
+                var job = Deleted($"job{_deletedAt.Count:D7}");
+                _deletedAt.Add(job.Key, _now);
+                _disk.Add(job);
             }
 
             foreach (var ripe in watch.Step(_now, _deletedAt.Count))

@@ -37,6 +37,9 @@ public sealed class AlertsSpec
         ("actordist_quorum_hints", "", "100", "20000", "HintsPileUp"),
         ("actordist_disk_size_bytes", "", "100", null, null),
         ("actordist_disk_free_bytes", "", "50", "5", "DiskFull"),
+        ("actordist_disk_free_bytes", "instance='n2'", "900x1470 500+0", "900-2", "DiskFillsUp"),
+        ("actordist_idempotency_max_keys", "", "100", null, null),
+        ("actordist_idempotency_keys", "", "70", "90", "KeysRunOut"),
         ("actordist_certificate_remaining_seconds", "", "9000000", "86400", "CertificateExpires"),
         ("actordist_build_info", "actordist_version='1'", "1", null, null),
         ("actordist_build_info", "actordist_version='2'", "_", "1", "VersionsDiffer"),
@@ -70,7 +73,12 @@ public sealed class AlertsSpec
 
     private static object Case(Func<int, string> valuesOf, params string[] alerts)
     {
-        var minutes = alerts is [] or ["VersionsDiffer"] ? 1500 : 30;
+        var minutes = alerts switch
+        {
+            [] or ["VersionsDiffer"] => 1500,
+            ["DiskFillsUp"] => 70,
+            _ => 30,
+        };
         return new
         {
             interval = "1m",

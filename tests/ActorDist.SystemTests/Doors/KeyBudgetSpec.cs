@@ -78,6 +78,9 @@ public sealed class KeyBudgetSpec() : ClusterTest(RealCluster.Of(1, Downing.Off,
             done++;
         await IsRefusedAsync("POST", "v1/registers/hits/increment", body: null);
 
+        var health = (await door.SendAsync("GET", "v1/health")).Json();
+        Assert.All(health["services"]!.AsObject(), service => Assert.Equal("partial", (string?)service.Value));
+
         await door.AllAreAnsweredTheSameAsync();
         Assert.True((bool?)(await door.SendAsync("POST", "v1/transactions", Transfer, "rent")).Json()["repeated"]);
         Assert.Equal($"{done}", (await door.SendAsync("GET", "v1/registers/hits")).Body);

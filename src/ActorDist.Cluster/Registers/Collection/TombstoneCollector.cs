@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Replication;
@@ -20,24 +21,27 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
     private const int Stagger = 4;
 
     private static readonly TimeSpan Idle = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Soon = TimeSpan.FromMilliseconds(20);
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly ReplicaEngine _engine;
     private readonly AcceptorStore _store;
     private readonly NodeDirectory _directory;
     private readonly EngineOptions _options;
-    private readonly ArchiveCandidates _receipts;
-    private readonly AcknowledgedKeys _acknowledged;
+    private readonly IdempotencyStore _keyStore;
     private readonly Func<TransactionLock, Task> _endTransaction;
     private TombstoneWatch? _watch;
 
     /// <summary>Created through <see cref="Props"/>.</summary>
     public TombstoneCollector(
-        ReplicaEngine engine, AcceptorStore store, NodeDirectory directory, EngineOptions options, ArchiveCandidates receipts,
-        AcknowledgedKeys acknowledged, Func<TransactionLock, Task> endTransaction)
+        ReplicaEngine engine, AcceptorStore store, NodeDirectory directory, EngineOptions options, IdempotencyStore keyStore,
+        Func<TransactionLock, Task> endTransaction)
     {
-        _acknowledged = acknowledged;
+        _engine = engine;
+        _store = store;
+        _directory = directory;
+        _options = options;
+        _keyStore = keyStore;
         _endTransaction = endTransaction;
-        (_engine, _store, _directory, _options, _receipts) = (engine, store, directory, options, receipts);
         ReceiveAsync<Tick>(TickAsync);
     }
 
@@ -46,9 +50,9 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
 
     /// <summary>The actor's props.</summary>
     public static Props Props(
-        ReplicaEngine engine, AcceptorStore store, NodeDirectory directory, EngineOptions options, ArchiveCandidates receipts,
-        AcknowledgedKeys acknowledged, Func<TransactionLock, Task> endTransaction) =>
-        Akka.Actor.Props.Create(() => new TombstoneCollector(engine, store, directory, options, receipts, acknowledged, endTransaction));
+        ReplicaEngine engine, AcceptorStore store, NodeDirectory directory, EngineOptions options, IdempotencyStore keyStore,
+        Func<TransactionLock, Task> endTransaction) =>
+        Akka.Actor.Props.Create(() => new TombstoneCollector(engine, store, directory, options, keyStore, endTransaction));
 
     /// <inheritdoc />
     protected override void PreStart() => Timers.StartSingleTimer(nameof(Tick), Tick.Instance, Idle);
@@ -83,23 +87,30 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
             return Idle;
         var slowdown = 1 + (Stagger * rank);
         var age = (long)_options.Settings.CollectAfter.TotalMilliseconds * slowdown;
-        _watch ??= new TombstoneWatch((after, limit) => _store.List("", after, limit, StoredKey.From), age);
+        _watch ??= new TombstoneWatch((after, limit) => _store.List("", after, limit, StoredKey.From), age) { SeeksScattered = rank == 0 };
 
         var barePromises = 0L;
         await _engine.CallAsync((_, _) => { barePromises = _store.BarePromises.Check(); });
 
         // Skip this step while a collection is running, because starting another would abort it.
-        if (_engine.Replica!.CollectionStatus.Phase is not (CollectionPhase.Confirming or CollectionPhase.RaisingFloor))
-            await CollectAsync(_watch.Step(Environment.TickCount64, _store.Deletions + barePromises));
+        if (_engine.Replica!.CollectionStatus.Phase is CollectionPhase.Confirming or CollectionPhase.RaisingFloor)
+            return Soon;
+        var began = Stopwatch.GetTimestamp();
+        if (!await CollectAsync(_watch.Step(Environment.TickCount64, _store.Deletions + barePromises)))
+            return Idle;
 
         // Replicas later in the configuration scan more slowly, because they only look for tombstones that the first one missed.
-        return TimeSpan.FromMilliseconds(_watch.Pause * (_watch.HasMorePages ? slowdown : 1));
+        var interval = TimeSpan.FromMilliseconds(_watch.Pause * (_watch.HasMorePages ? slowdown : 1));
+        var rest = interval - Stopwatch.GetElapsedTime(began);
+        return rest > Soon ? rest : Soon;
     }
 
-    private async Task CollectAsync(IReadOnlyList<StoredKey> ripe)
+    /// <returns>False if nothing could be done, because every tombstone waits for receipts that cannot be written now.</returns>
+    private async Task<bool> CollectAsync(IReadOnlyList<StoredKey> ripe)
     {
         if (ripe.Count == 0)
-            return;
+            return true;
+        List<IdempotencyArchiver.Offer> keyed = [];
         List<Tombstone> due = [];
         List<TransactionLock> abandoned = [];
         var timeout = (long)_options.Settings.OperationTimeout.TotalMilliseconds;
@@ -117,16 +128,20 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
 
                 // Collection discards the tombstone's idempotency records, so move them to receipts first. A later scan finds it again.
                 if (seen.Keyed.Count > 0)
-                    _receipts.Offer(seen.Key, seen.Keyed);
+                    keyed.Add(new IdempotencyArchiver.Offer(seen.Key, seen.Keyed));
                 else
                     due.Add(tombstone);
             }
         });
-        due = await _acknowledged.PrepareCollectionAsync(due);
+        due = await _keyStore.Acknowledged.PrepareCollectionAsync(due);
         if (due.Count > 0)
             await _engine.CallAsync((engine, now) => engine.Replica!.CollectUnchanged(now, due, now + timeout, engine.Outbox));
         await Task.WhenAll(abandoned.DistinctBy(holder => holder.Transaction).Select(_endTransaction));
         _log.Debug("Requested the collection of {Count} tombstones", due.Count);
+
+        // Waiting for the receipts keeps the scan from starting them faster than the replicas can write them.
+        var moved = await Task.WhenAll(keyed.Select(offer => IdempotencyArchiver.MoveAsync(offer, _keyStore, _engine, _options)));
+        return due.Count > 0 || keyed.Count == 0 || moved.Contains(value: true);
     }
 
     private bool IsUp(Core.Consensus.Member member) =>

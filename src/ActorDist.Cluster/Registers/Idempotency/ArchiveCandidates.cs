@@ -36,6 +36,6 @@ internal sealed class ArchiveCandidates
     }
 
     /// <summary>Asks the keeper to write receipts and then remove the records from the register.</summary>
-    public void Offer(RegisterKey key, IReadOnlyList<OperationRecord> operations) =>
+    private void Offer(RegisterKey key, IReadOnlyList<OperationRecord> operations) =>
         Volatile.Read(ref _keeper).Tell(new IdempotencyArchiver.Offer(key, operations));
 }

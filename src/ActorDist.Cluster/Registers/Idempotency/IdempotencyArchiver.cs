@@ -13,18 +13,14 @@ internal sealed class IdempotencyArchiver : ReceiveActor
 
     private readonly HashSet<RegisterKey> _underWay = [];
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private readonly IdempotencyStore _keyStore;
-    private readonly ReplicaEngine _engine;
-    private readonly EngineOptions _options;
 
     /// <summary>Created through <see cref="Props"/>.</summary>
     public IdempotencyArchiver(IdempotencyStore keyStore, ReplicaEngine engine, EngineOptions options)
     {
-        (_keyStore, _engine, _options) = (keyStore, engine, options);
         Receive<Offer>(offer =>
         {
             if (_underWay.Add(offer.Key))
-                _ = MoveAsync(offer).PipeTo(Self, Self, () => new Moved(offer.Key), e => new Moved(offer.Key, e));
+                _ = MoveAsync(offer, keyStore, engine, options).PipeTo(Self, Self, _ => new Moved(offer.Key), e => new Moved(offer.Key, e));
         });
         Receive<Moved>(moved =>
         {
@@ -39,18 +35,21 @@ internal sealed class IdempotencyArchiver : ReceiveActor
     public static Props Props(IdempotencyStore keyStore, ReplicaEngine engine, EngineOptions options) =>
         Akka.Actor.Props.Create(() => new IdempotencyArchiver(keyStore, engine, options));
 
-    private async Task MoveAsync(Offer offer)
+    /// <summary>Writes the receipts, and starts to remove their records from the register.</summary>
+    /// <returns>Whether any receipt was written.</returns>
+    public static async Task<bool> MoveAsync(Offer offer, IdempotencyStore keyStore, ReplicaEngine replica, EngineOptions options)
     {
-        if (await _keyStore.WriteAsync(offer.Operations) is not { Length: > 0 } receipted)
-            return;
-        var deadline = (long)_options.Settings.OperationTimeout.TotalMilliseconds;
-        await _engine.CallAsync((engine, now) => engine.Replica!.Submit(
+        if (await keyStore.WriteAsync(offer.Operations) is not { Length: > 0 } receipted)
+            return false;
+        var deadline = (long)options.Settings.OperationTimeout.TotalMilliseconds;
+        await replica.CallAsync((engine, now) => engine.Replica!.Submit(
             now,
             new RegisterRequest(offer.Key, RequestPurpose.Release, Command: null, now + deadline, Tag: null)
             {
                 Archived = receipted,
             },
             engine.Outbox));
+        return true;
     }
 
     /// <summary>Requests receipts for a register's idempotency records.</summary>

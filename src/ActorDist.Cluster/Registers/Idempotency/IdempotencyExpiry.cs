@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Diagnostics.Metrics;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
@@ -16,6 +17,12 @@ namespace ActorDist.Cluster.Registers.Idempotency;
 internal sealed class IdempotencyExpiry : ReceiveActor, IWithTimers
 {
     private const int Page = 1000;
+
+    /// <summary>Removals that share their syncs. Only one record in 26 has expired, so they come from several pages.</summary>
+    private const int Batch = 256;
+
+    /// <summary>Limits the sweeps for short-lived records to 2% of one core. They must read the other records too.</summary>
+    private const int RestPerScan = 50;
 
     /// <summary>
     /// The extra periods for which a record is kept: one because it was written part-way through a period, and one because its writer's
@@ -41,9 +48,11 @@ internal sealed class IdempotencyExpiry : ReceiveActor, IWithTimers
         var settings = options.Settings.Idempotency;
         _interval = new[] { LongestInterval, settings.Period / 4, settings.Epoch / 4 }.Min();
         _meter.CreateObservableGauge(
-            "actordist.idempotency.keys", () => keyStore.Keys.Count, description: "Idempotency records that count against max-keys");
+            "actordist.idempotency.keys", () => keyStore.Keys.Count, description: "Records of keys that users supplied");
         _meter.CreateObservableGauge(
-            "actordist.idempotency.max_keys", () => settings.MaxKeyRecords, description: "The setting actordist.idempotency.max-keys");
+            "actordist.idempotency.max_keys",
+            IEnumerable<Measurement<long>> () => keyStore.Limit is { } limit ? [new(limit.Records)] : [],
+            description: "The number of records that the free disk space and max-keys allow");
         _meter.CreateObservableGauge(
             "actordist.idempotency.short_lived_keys",
             () => keyStore.ShortLivedKeys.Count,
@@ -78,48 +87,84 @@ internal sealed class IdempotencyExpiry : ReceiveActor, IWithTimers
         var (keys, shortLived) = (_keyStore.Keys, _keyStore.ShortLivedKeys);
         if (_engine.WaitingFor is not null || await keys.LearnAsync() < 0 || await shortLived.LearnAsync() < 0)
             return false;
+        await _keyStore.Space.LearnAsync();
         var configuration = _engine.Replica!.Configuration;
-        if (!configuration.IsInOld(_options.Self) || _sweep is { IsDone: false })
+        if (!configuration.IsInOld(_options.Self))
             return true;
-        if (_sweep is not { } swept || swept.Keys.Period != keys.Known.Period || swept.ShortLived.Period != shortLived.Known.Period)
+        if (_sweep is not { } sweep || IsOutdated(sweep))
         {
-            Self.Tell(_sweep = new Sweep(keys.Known, shortLived.Known, configuration.IndexOf(_options.Self)));
+            _sweep = new Sweep(keys.Known, shortLived.Known, configuration.IndexOf(_options.Self));
+            Self.Tell(_sweep);
             return true;
         }
 
-        await AdvanceAsync(keys, swept.Keys, swept.KeysLeft);
-
-        // Without short-lived records, the epoch does not advance, which avoids scanning the disk for them.
-        if (shortLived.Count + swept.ShortLivedLeft > 0)
-            await AdvanceAsync(shortLived, swept.ShortLived, swept.ShortLivedLeft);
+        if (sweep.IsDone && keys.IsPeriodOver)
+            await keys.AdvanceAsync(sweep.Keys.Period, Recount(keys, sweep.Keys, sweep.KeysLeft));
+        await EndEpochAsync(sweep);
         return true;
     }
 
-    private static Task AdvanceAsync(LedgerClient ledger, KeyLedger atSweep, long left) => ledger.IsPeriodOver
-        ? ledger.AdvanceAsync(atSweep.Period, left + Math.Max(0, ledger.Known.Count - atSweep.Count))
-        : Task.CompletedTask;
+    private bool IsOutdated(Sweep sweep)
+    {
+        if (sweep.EndedAt is not { } endedAt)
+            return false;
+        if (sweep.Keys.Period != _keyStore.Keys.Known.Period)
+            return true;
+        var hasRested = Stopwatch.GetElapsedTime(endedAt) >= sweep.ScanTime * RestPerScan;
+        return hasRested && sweep.ShortLived.Period != _keyStore.ShortLivedKeys.Known.Period;
+    }
+
+    /// <summary>An epoch does not wait for a sweep, which takes longer than an epoch if there are many records.</summary>
+    private Task EndEpochAsync(Sweep sweep)
+    {
+        var ledger = _keyStore.ShortLivedKeys;
+
+        // Read the ledger before its age. If another caller learns of a new epoch in between, that one is not ended early.
+        var known = ledger.Known;
+
+        // Without short-lived records, the epoch does not advance, which avoids scanning the disk for them.
+        if (!ledger.IsPeriodOver || ledger.Count + sweep.ShortLivedLeft == 0)
+            return Task.CompletedTask;
+        if (!sweep.IsDone || sweep.HasEndedEpoch)
+            return ledger.AdvanceAsync(known.Period, known.Count);
+
+        sweep.HasEndedEpoch = true;
+        return ledger.AdvanceAsync(known.Period, Recount(ledger, sweep.ShortLived, sweep.ShortLivedLeft));
+    }
+
+    private static long Recount(LedgerClient ledger, KeyLedger atSweep, long left) =>
+        left + Math.Max(0, ledger.Known.Count - atSweep.Count);
 
     private async Task SweepPageAsync(Sweep sweep)
     {
+        var began = Stopwatch.GetTimestamp();
         var isKeyRecord = sweep.Kind is KeyRecordStateMachine.KindName;
-        (var page, sweep.After) = _store.List(sweep.Kind + "/", sweep.After, Page, static (key, state) => (Key: key, State: state));
-        List<Task> removals = [];
+        var (page, through) = _store.List(sweep.Kind + "/", sweep.After, Page, static (key, state) => (Key: key, State: state));
         foreach (var (key, state) in page.Where(record => record.State.Exists))
         {
             var (request, period) = isKeyRecord ? Of(KeyRecord.Decode(state.Content)) : Of(TransactionResult.Decode(state.Content));
-            if (sweep.Keeps(KeyedRequest.EpochOf(request), period))
-                continue;
-            var remove = isKeyRecord ? KeyRecordStateMachine.Remove(period) : TransactionResultStateMachine.Remove(period);
-            removals.Add(_keyStore.RemoveAsync(key, remove));
+            if (!sweep.Keeps(KeyedRequest.EpochOf(request), period))
+                sweep.Expired.Add((key, isKeyRecord ? KeyRecordStateMachine.Remove(period) : TransactionResultStateMachine.Remove(period)));
         }
 
-        await Task.WhenAll(removals);
-        if (sweep.After is null)
-            (sweep.Kind, sweep.IsDone) = (TransactionResultStateMachine.KindName, !isKeyRecord);
-        if (sweep.IsDone)
+        sweep.After = through;
+        sweep.ScanTime += Stopwatch.GetElapsedTime(began);
+        if (through is null || sweep.Expired.Count >= Batch)
+        {
+            await Task.WhenAll(sweep.Expired.Select(record => _keyStore.RemoveAsync(record.Key, record.Command)));
+            sweep.Expired.Clear();
+        }
+
+        if (through is null && !isKeyRecord)
+        {
+            sweep.EndedAt = Stopwatch.GetTimestamp();
             _log.Debug("{Keys} idempotency records and {ShortLived} short-lived ones are left", sweep.KeysLeft, sweep.ShortLivedLeft);
-        else
-            Self.Tell(sweep);
+            return;
+        }
+
+        if (through is null)
+            sweep.Kind = TransactionResultStateMachine.KindName;
+        Self.Tell(sweep);
     }
 
     private static (ulong Request, long Period) Of(KeyRecord receipt) => (receipt.Request, receipt.Period);
@@ -137,7 +182,18 @@ internal sealed class IdempotencyExpiry : ReceiveActor, IWithTimers
 
         public RegisterKey? After { get; set; }
 
-        public bool IsDone { get; set; }
+        /// <summary>The records that await their removal.</summary>
+        public List<(RegisterKey Key, byte[] Command)> Expired { get; } = [];
+
+        /// <summary>The time spent reading, without the removals.</summary>
+        public TimeSpan ScanTime { get; set; }
+
+        public long? EndedAt { get; set; }
+
+        public bool IsDone => EndedAt is not null;
+
+        /// <summary>Whether <see cref="ShortLivedLeft"/> was reported to the ledger.</summary>
+        public bool HasEndedEpoch { get; set; }
 
         /// <summary>Records that still count against the limit in the next period.</summary>
         public long KeysLeft { get; private set; }

@@ -5,7 +5,7 @@ namespace ActorDist.Cluster.Registers.Idempotency;
 
 /// <summary>The <c>actordist.idempotency</c> settings.</summary>
 /// <param name="Remember">The minimum retention of an idempotency key.</param>
-/// <param name="MaxKeyRecords">The number of stored records at which new keys are rejected.</param>
+/// <param name="MaxKeyRecords">The number of stored records at which new keys are rejected, or 0 if only the disk limits them.</param>
 internal sealed record IdempotencySettings(TimeSpan Remember, long MaxKeyRecords)
 {
     /// <summary>The description of idempotency keys in command help and API documentation.</summary>
@@ -18,8 +18,8 @@ internal sealed record IdempotencySettings(TimeSpan Remember, long MaxKeyRecords
 
     private static readonly TimeSpan Shortest = TimeSpan.FromSeconds(Periods);
 
-    /// <summary>The defaults: one day and five million records, which take about 1 GB on each replica.</summary>
-    public static IdempotencySettings Usual { get; } = new(TimeSpan.FromDays(1), MaxKeyRecords: 5_000_000);
+    /// <summary>The defaults: one day, and as many records as fit.</summary>
+    public static IdempotencySettings Usual { get; } = new(TimeSpan.FromDays(1), MaxKeyRecords: 0);
 
     /// <summary>The minimum length of a period, the unit in which the cluster counts the age of records.</summary>
     public TimeSpan Period => Remember / Periods;
@@ -40,8 +40,8 @@ internal sealed record IdempotencySettings(TimeSpan Remember, long MaxKeyRecords
                 $"actordist.idempotency.remember must be at least {Shortest.TotalSeconds:0} s; it is {settings.Remember.TotalSeconds:0.###} s.");
         }
 
-        return settings.MaxKeyRecords > 0
+        return settings.MaxKeyRecords >= 0
             ? settings
-            : throw new ConfigurationException($"actordist.idempotency.max-keys must be above 0; it is {settings.MaxKeyRecords}.");
+            : throw new ConfigurationException($"actordist.idempotency.max-keys must not be negative; it is {settings.MaxKeyRecords}.");
     }
 }

@@ -7,7 +7,7 @@ namespace ActorDist.Cluster.Registers.Idempotency;
 
 /// <summary>Reads and writes idempotency records, and decides for every kind of keyed request whether a new key is admitted.</summary>
 internal sealed class IdempotencyStore(
-    ConsensusClient registers, RegisterSettings settings, AcknowledgedKeys acknowledged, KeySpellings spellings)
+    ConsensusClient registers, RegisterSettings settings, AcknowledgedKeys acknowledged, KeySpellings spellings, RecordSpace space)
 {
     /// <summary>The reason that a lookup of a key's spelling failed.</summary>
     public const string NoMajority = "no majority of the replicas answered";
@@ -24,15 +24,26 @@ internal sealed class IdempotencyStore(
     /// <summary>The epoch for new short-lived keys, or null if it is not known.</summary>
     public long? Epoch => ShortLivedKeys.RecentPeriod;
 
+    public RecordSpace Space => space;
+
+    /// <summary>The limit for the records of user-supplied keys, or null if there is none.</summary>
+    public KeyLimit? Limit => KeyLimit.Of(settings.Idempotency, Keys.Count, space.SpareBytes);
+
+    /// <summary>Whether new user-supplied keys are rejected.</summary>
+    public bool IsFull => Keys.Count >= Limit?.Records;
+
     /// <summary>The error for an attempt that could not find out whether its key was used before.</summary>
     public static string NotLookedUp(string? reason) =>
         $"could not check whether an earlier attempt succeeded ({reason}); retry with the same idempotency key";
 
     /// <summary>Why a request with this fingerprint cannot get a record, or null if it can.</summary>
-    public string? NoRoomFor(ulong request) => KeyedRequest.EpochOf(request) is not null || Keys.Count < settings.Idempotency.MaxKeyRecords
-        ? null
-        : $"the cluster has reached its limit of {settings.Idempotency.MaxKeyRecords} idempotency keys, so nothing was done. Keys expire "
-            + $"after {settings.Idempotency.Remember.TotalHours:0.##} h. Wait, or raise actordist.idempotency.max-keys";
+    public string? NoRoomFor(ulong request)
+    {
+        if (KeyedRequest.EpochOf(request) is not null || Limit is not { } limit || Keys.Count < limit.Records)
+            return null;
+        return $"the cluster has reached its limit of {limit.Records} idempotency keys, so nothing was done. Keys expire "
+            + $"after {settings.Idempotency.Remember.TotalHours:0.##} h. Wait, or {limit.Remedy}";
+    }
 
     /// <summary>Why a request whose record was not found must still not run, or null if it may. Call it after the lookup.</summary>
     public async ValueTask<string?> ExpiredAsync(ulong request)

@@ -76,6 +76,9 @@ internal sealed class AcceptorStore : IAcceptorStore
     /// <summary>The reason to reject writes, or null if there is enough free space.</summary>
     public string? Shortage => _storage.Shortage;
 
+    /// <inheritdoc cref="INodeStorage.SpareBytes"/>
+    public long? SpareBytes => _storage.SpareBytes;
+
     /// <inheritdoc/>
     public bool IsFull => Shortage is not null;
 

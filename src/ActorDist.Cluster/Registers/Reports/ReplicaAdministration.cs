@@ -39,6 +39,14 @@ internal sealed class ReplicaAdministration(
         return [.. inspections.Select(inspection => inspection.Content).OrderBy(inspection => inspection.Node, StringComparer.Ordinal)];
     }
 
+    /// <summary>The free bytes that a majority of the replicas has above its reserve, or null if too few report them.</summary>
+    public async Task<long?> SpareBytesAsync()
+    {
+        var minority = View.Configuration.Members.Length / 2;
+        var reports = await _survey.AskAsync<Report>(Replicas(), AskReport.Instance);
+        return reports.Select(report => report.SpareBytes).OrderDescending().ElementAtOrDefault(minority);
+    }
+
     /// <summary>Requests stored keys from every replica, and returns once a majority has answered.</summary>
     /// <returns>The replies, which may be fewer than a majority after a timeout.</returns>
     public async Task<IReadOnlyList<Keys>> ListAsync(string kind, string after, int limit)

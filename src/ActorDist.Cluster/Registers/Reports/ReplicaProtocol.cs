@@ -16,7 +16,9 @@ internal static class ReplicaProtocol
     }
 
     /// <summary>Answer to <see cref="AskReport"/>.</summary>
-    public sealed record Report(ReplicaReport Content) : IRegistersMessage;
+    /// <param name="Content">The replica's status.</param>
+    /// <param name="SpareBytes">The free bytes above its disk's reserve, or null if it does not report them.</param>
+    public sealed record Report(ReplicaReport Content, long? SpareBytes = null) : IRegistersMessage;
 
     /// <summary>Requests a register's local consensus state. The reply is an <see cref="Inspection"/>.</summary>
     public sealed record Inspect(RegisterKey Key) : IRegistersMessage;

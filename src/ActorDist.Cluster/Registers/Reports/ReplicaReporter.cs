@@ -20,7 +20,7 @@ internal sealed class ReplicaReporter : ReceiveActor
     /// <summary>Created through <see cref="Props"/>.</summary>
     public ReplicaReporter(ReplicaEngine engine, AcceptorStore store, Core.Consensus.Member self)
     {
-        Receive<AskReport>(_ => AnswerReport(engine, self));
+        Receive<AskReport>(_ => AnswerReport(engine, store, self));
         Receive<Inspect>(inspect => AnswerInspection(inspect.Key, engine, store, self));
         Receive<ListKeys>(list => Sender.Tell(ListOf(list, store, self)));
     }
@@ -32,8 +32,8 @@ internal sealed class ReplicaReporter : ReceiveActor
     public static Props Props(ReplicaEngine engine, AcceptorStore store, Core.Consensus.Member self) =>
         Akka.Actor.Props.Create(() => new ReplicaReporter(engine, store, self));
 
-    private void AnswerReport(ReplicaEngine engine, Core.Consensus.Member self) =>
-        _ = engine.CallAsync((_, now) => ReportOf(engine, self, now)).PipeTo(Sender, Self, report => new Report(report));
+    private void AnswerReport(ReplicaEngine engine, AcceptorStore store, Core.Consensus.Member self) =>
+        _ = engine.CallAsync((_, now) => ReportOf(engine, self, now)).PipeTo(Sender, Self, report => new Report(report, store.SpareBytes));
 
     private void AnswerInspection(RegisterKey key, ReplicaEngine engine, AcceptorStore store, Core.Consensus.Member self) =>
         _ = engine.CallAsync((_, _) => InspectionOf(key, engine, store, self))

@@ -37,6 +37,8 @@ internal sealed class ClusterCapability(Config config) : Capability
         .AddSingleton(CreateQuorumProbe)
         .AddSingleton<CoordinatorCheck>()
         .AddSingleton<NodeHealth>()
+        .AddSingleton<DiskTrend>()
+        .AddHostedService<DiskSampler>()
         .AddSingleton<RepairHealth>()
         .AddSingleton(provider => ActivatorUtilities.CreateInstance<RestartHealth>(provider, MemberOf(node)))
         .AddSingleton<StopGate>()

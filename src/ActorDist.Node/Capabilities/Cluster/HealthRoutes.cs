@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Storage;
 using ActorDist.Core.Lifecycle;
 using ActorDist.Node.Capabilities.Autoscale;
@@ -65,7 +66,11 @@ internal static class HealthRoutes
         var (read, reasons) = (services.GetRequiredService<QuorumProbe>().FaultAsync(), ReasonsAsync(services));
         return new HealthProbe(
             await read is null, await reasons is [var reason, ..] ? reason : null,
-            services.GetService<ConsensusClient>() is { AwaitsRestore: true } or { IsInSecondCluster: true });
+            services.GetService<ConsensusClient>() is { AwaitsRestore: true } or { IsInSecondCluster: true })
+        {
+            RejectsNewKeys = services.GetRequiredService<IdempotencyStore>().IsFull,
+            RejectsNewCrdts = services.GetRequiredService<NodeHealth>().RejectsNewCrdts,
+        };
     }
 
     /// <summary>After SIGTERM, the host finishes its requests before the actor system learns of the stop.</summary>

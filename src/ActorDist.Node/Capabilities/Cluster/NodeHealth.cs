@@ -11,9 +11,13 @@ using Akka.Actor;
 namespace ActorDist.Node.Capabilities.Cluster;
 
 /// <summary>This node's own checks, for both /ready and the doctor. They send no messages.</summary>
-internal sealed class NodeHealth(IServiceProvider services, NodeFoundation node, TimeProvider time)
+internal sealed class NodeHealth(IServiceProvider services, NodeFoundation node, DiskTrend trend, TimeProvider time)
 {
     private readonly long _keepFree = NodeStorageOptions.FromConfig(node.Settings.Config.GetConfig("actordist.storage")).KeepFree;
+
+    public bool RejectsNewCrdts => CrdtKeys >= services.GetRequiredService<CrdtSettings>().MaxKeys;
+
+    private long CrdtKeys => DurableKeys.Get(services.GetRequiredService<ActorSystem>()).Live;
 
     public IEnumerable<HealthFinding> Check() => [.. Disk(), .. Budgets(), .. Certificates(), .. Replication(), .. Bootstrap()];
 
@@ -46,7 +50,7 @@ internal sealed class NodeHealth(IServiceProvider services, NodeFoundation node,
         try
         {
             var disk = new DriveInfo(Path.GetFullPath(node.Directory.Path));
-            return NodeChecks.FreeSpace(disk.AvailableFreeSpace, disk.TotalSize, _keepFree);
+            return Forecast() ?? NodeChecks.FreeSpace(disk.AvailableFreeSpace, disk.TotalSize, _keepFree);
         }
         catch (IOException e)
         {
@@ -54,18 +58,28 @@ internal sealed class NodeHealth(IServiceProvider services, NodeFoundation node,
         }
     }
 
+    /// <summary>New idempotency keys are the first writes to be rejected, so the forecast leaves out their working space.</summary>
+    private HealthFinding? Forecast()
+    {
+        if (node.Storage.SpareBytes is not { } spare)
+            return null;
+        var workingBytes = KeyCapacity.WorkingBytes(services.GetRequiredService<IdempotencyStore>().Keys.Count);
+        return NodeChecks.Forecast(trend.HoursFor(spare - workingBytes));
+    }
+
+    private HealthFinding KeyBudget()
+    {
+        var store = services.GetRequiredService<IdempotencyStore>();
+        if (store.Limit is not { } limit)
+            return NodeChecks.WithinBudgets;
+        return NodeChecks.Budget("idempotency keys", store.Keys.Count, limit.Records, $"Wait for keys to expire, or {limit.Remedy}.");
+    }
+
     private IEnumerable<HealthFinding> Budgets() =>
     [
+        KeyBudget(),
         NodeChecks.Budget(
-            "idempotency keys",
-            services.GetRequiredService<IdempotencyStore>().Keys.Count,
-            services.GetRequiredService<RegisterSettings>().Idempotency.MaxKeyRecords,
-            "Wait for keys to expire, or raise actordist.idempotency.max-keys."),
-        NodeChecks.Budget(
-            "CRDT keys",
-            DurableKeys.Get(services.GetRequiredService<ActorSystem>()).Live,
-            services.GetRequiredService<CrdtSettings>().MaxKeys,
-            "Delete CRDTs, or raise actordist.crdts.max-keys."),
+            "CRDT keys", CrdtKeys, services.GetRequiredService<CrdtSettings>().MaxKeys, "Delete CRDTs, or raise actordist.crdts.max-keys."),
         NodeChecks.CrdtTombstones(
             services.GetRequiredService<CrdtCatalogue>().Tombstones, services.GetRequiredService<CrdtSettings>().MaxKeys),
     ];
