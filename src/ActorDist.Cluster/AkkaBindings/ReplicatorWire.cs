@@ -30,6 +30,7 @@ internal static class ReplicatorWire
         Status,
         GossipTick,
         DeltaPropagationTick,
+        RemovedNodePruningTick,
     }
 
     public static Kind? KindOf(object message) => Kinds.TryGetValue(message.GetType(), out var kind) ? kind : null;

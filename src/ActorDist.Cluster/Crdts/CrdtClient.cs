@@ -159,10 +159,14 @@ internal sealed class CrdtClient(
             return await OperationCrdts.ChangeAsync(name, change, level, cancellation);
 
         var context = new ChangeContext(_cluster.SelfUniqueAddress, Now, _cluster.Find, settings.MaxState);
-        return await (type.Name is CounterRights.TypeName ? rights.SpendAsync(type, name.Name, ChangeOnceAsync, cancellation) : ChangeOnceAsync());
+        if (type.Name is CounterRights.TypeName)
+            return await rights.SpendAsync(type, name.Name, Change, UpdateOnceAsync, cancellation);
+        return await UpdateOnceAsync(Change);
 
-        Task<CrdtOutcome> ChangeOnceAsync() =>
-            UpdateAsync(name, type, part, change.Act, state => type.Change(state, change, context), level, cancellation);
+        IReplicatedData Change(IReplicatedData state) => type.Change(state, change, context);
+
+        Task<CrdtOutcome> UpdateOnceAsync(Func<IReplicatedData, IReplicatedData> modify) =>
+            UpdateAsync(name, type, part, change.Act, modify, level, cancellation);
     }
 
     /// <summary>

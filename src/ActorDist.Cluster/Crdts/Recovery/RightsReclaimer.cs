@@ -1,4 +1,6 @@
+using ActorDist.Cluster.Crdts.Replication;
 using ActorDist.Cluster.Storage;
+using ActorDist.Core.Crdts.Counters;
 using Akka.Actor;
 using Akka.Event;
 
@@ -13,8 +15,11 @@ internal sealed class RightsReclaimer : ReceiveActor, IWithTimers
     public RightsReclaimer(CounterRights rights)
     {
         var log = Context.GetLogger();
+        var hold = PruningHold.Get(Context.System);
         Receive<DurableKeyChanged>(changed =>
         {
+            if (changed.Data is Replicated<BoundedCounter>)
+                hold.NoteBoundedCounter();
             if (rights.HasUnclaimed(changed.Data) && _keys.Add(changed.Key) && _keys.Count == 1)
                 Timers.StartSingleTimer(nameof(Next), new Next(), Retry);
         });

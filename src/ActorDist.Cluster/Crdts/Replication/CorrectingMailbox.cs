@@ -1,5 +1,6 @@
 using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Crdts.Merging;
+using ActorDist.Cluster.Crdts.Recovery;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Membership;
 using Akka.Actor;
@@ -33,8 +34,8 @@ internal sealed class CorrectingMailbox(Settings settings, Config config)
     private const int MaxDeltaBytes = 16 * 1024;
 
     /// <inheritdoc/>
-    public override IMessageQueue Create(IActorRef owner, ActorSystem system) =>
-        new CorrectingQueue(Akka.Cluster.Cluster.Get(system).SelfUniqueAddress, new ReplicatorTrace(owner, system));
+    public override IMessageQueue Create(IActorRef owner, ActorSystem system) => new CorrectingQueue(
+        Akka.Cluster.Cluster.Get(system).SelfUniqueAddress, new ReplicatorTrace(owner, system), PruningHold.Get(system));
 
     /// <summary>Warns if the application has given the replicator a dispatcher with another mailbox.</summary>
     public static void WarnIfUnused(ActorSystem system)
@@ -70,11 +71,12 @@ internal sealed class CorrectingMailbox(Settings settings, Config config)
     private static ReplicatedDataType? AkkaTypeOf(string key) =>
         CrdtName.OfKey(key)?.Type is ReplicatedDataType { Family: CrdtFamily.Akka } type ? type : null;
 
-    internal sealed class CorrectingQueue(UniqueAddress self, ReplicatorTrace trace) : UnboundedDequeMessageQueue, IMessageQueue
+    internal sealed class CorrectingQueue(UniqueAddress self, ReplicatorTrace trace, PruningHold hold)
+        : UnboundedDequeMessageQueue, IMessageQueue
     {
         void IMessageQueue.Enqueue(IActorRef receiver, Envelope envelope)
         {
-            if (PreviousProcess.IsSubjectOf(envelope.Message, self))
+            if (PreviousProcess.IsSubjectOf(envelope.Message, self) || hold.Blocks(envelope.Message))
                 return;
 
             trace.Received(envelope);

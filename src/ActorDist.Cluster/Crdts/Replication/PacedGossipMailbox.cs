@@ -1,4 +1,5 @@
 using ActorDist.Cluster.AkkaBindings;
+using ActorDist.Cluster.Crdts.Recovery;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Storage;
 using Akka.Actor;
@@ -20,7 +21,8 @@ internal sealed class PacedGossipMailbox(Settings settings, Config config) : Mai
     public override IMessageQueue Create(IActorRef owner, ActorSystem system)
     {
         var self = Akka.Cluster.Cluster.Get(system).SelfUniqueAddress;
-        return new PacedQueue(self, GossipPace.Get(system), DurableKeys.Get(system), new ReplicatorTrace(owner, system));
+        var trace = new ReplicatorTrace(owner, system);
+        return new PacedQueue(self, GossipPace.Get(system), DurableKeys.Get(system), trace, PruningHold.Get(system));
     }
 
     /// <summary>Scheduled messages must be unwrapped first.</summary>
@@ -32,14 +34,15 @@ internal sealed class PacedGossipMailbox(Settings settings, Config config) : Mai
         _ => null,
     };
 
-    internal sealed class PacedQueue(UniqueAddress self, GossipPace pace, DurableKeys keys, ReplicatorTrace? trace = null)
+    internal sealed class PacedQueue(
+        UniqueAddress self, GossipPace pace, DurableKeys keys, ReplicatorTrace? trace = null, PruningHold? hold = null)
         : UnboundedDequeMessageQueue, IMessageQueue
     {
         private readonly WalkPace _walks = new();
 
         void IMessageQueue.Enqueue(IActorRef receiver, Envelope envelope)
         {
-            if (PreviousProcess.IsSubjectOf(envelope.Message, self))
+            if (PreviousProcess.IsSubjectOf(envelope.Message, self) || hold?.Blocks(envelope.Message) is true)
                 return;
 
             trace?.Received(envelope);
