@@ -38,9 +38,6 @@ public sealed class RunningNode : IAsyncLifetime
 
     internal int Port { get; init; } = TestPorts.Next();
 
-    /// <summary>With 0, each return gets a new port.</summary>
-    internal int HttpPort { get; init; }
-
     /// <summary>The ports of all nodes, if the cluster has more than this one. The first bootstraps it.</summary>
     internal IReadOnlyList<int> ClusterPorts { get; init; } = [];
 
@@ -64,7 +61,7 @@ public sealed class RunningNode : IAsyncLifetime
             Data = _folder.Path,
             Port = Port,
             Seeds = [.. ClusterPorts.Select(port => $"127.0.0.1:{port}")],
-            Http = HttpPort,
+            Http = 0,
             Http2 = 0,
             Pbm = 0,
             Replicas = Math.Max(1, ClusterPorts.Count),

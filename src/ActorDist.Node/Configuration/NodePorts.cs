@@ -29,9 +29,14 @@ internal sealed class NodePorts(NodeSettings settings)
 
     /// <param name="running">The endpoints of this node if it is running. Its own ports may then be in use.</param>
     /// <exception cref="SettingException">A port is configured twice or cannot be opened.</exception>
-    public void Check(Endpoints? running)
+    public void Check(Endpoints? running) => Check([.. ForPeers, .. ForClients], running);
+
+    /// <summary>Checks the ports that a return opens again. It keeps those for clients.</summary>
+    /// <exception cref="SettingException">A port cannot be opened.</exception>
+    public void CheckForReturn() => Check([.. ForPeers], running: null);
+
+    private void Check(List<(string Setting, IPEndPoint EndPoint)> all, Endpoints? running)
     {
-        var all = ForPeers.Concat(ForClients).ToList();
         foreach (var (index, (setting, endPoint)) in all.Index())
         {
             if (all.Take(index).FirstOrDefault(other => Overlap(other.EndPoint, endPoint)).Setting is { } first)

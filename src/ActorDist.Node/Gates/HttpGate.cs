@@ -45,6 +45,9 @@ internal static class HttpGate
 
     public static bool IsRejectedForOverload(HttpContext http) => http.Items.ContainsKey(OverloadItem);
 
+    /// <summary>Rejects a request without looking at its route. It may be a retry, like a transaction, so its outcome is unknown.</summary>
+    public static Task RejectUnreadAsync(HttpContext http, string error) => RejectAsync(http, "txn", error);
+
     private static string? StoreOf(PathString path) =>
         Array.Find(Stores, store => path.StartsWithSegments(store.Prefix, StringComparison.OrdinalIgnoreCase)).Store;
 

@@ -57,11 +57,14 @@ internal static class NodeProcess
             var startup = await NodeStartup.ReadAsync(options, hocon, stop.Token);
             startup = await startup.WithVerifiedTokensAsync(stop.Token);
             startup = startup with { Capabilities = [.. startup.Capabilities, .. more] };
-            var exitCode = await RunOnceAsync(startup, hocon.Given, AddServices, isReturn: false, stop.Token);
+            await using var ports = new ClientPorts();
+            await using var standby = new StandbyServer(ports, startup.Settings);
+            var process = new ProcessParts(hocon.Given, AddServices, ports, standby);
+            var exitCode = await RunOnceAsync(startup, process, isReturn: false, stop.Token);
             while (exitCode is null)
             {
                 memory.CountReturn();
-                exitCode = await ReturnAsync(startup, hocon.Given, AddServices, stop.Token);
+                exitCode = await ReturnAsync(startup, process, stop.Token);
             }
 
             return exitCode.Value;
@@ -84,16 +87,16 @@ internal static class NodeProcess
     /// Runs the node again, and repeats a start that fails. Its address or a port may be gone for as long as the fault lasts, and a
     /// supervisor would not restart a node that has refused to start.
     /// </summary>
-    private static async Task<int?> ReturnAsync(
-        NodeStartup startup, Config given, Action<IServiceCollection> replace, CancellationToken cancellation)
+    private static async Task<int?> ReturnAsync(NodeStartup startup, ProcessParts process, CancellationToken cancellation)
     {
         string? printed = null;
         while (true)
         {
+            process.Standby.Start();
             try
             {
                 await WaitForRoomAsync(startup.Settings.Data, startup.Storage, cancellation);
-                return await RunOnceAsync(startup.ForReturn(), given, replace, isReturn: true, cancellation);
+                return await RunOnceAsync(startup.ForReturn(), process, isReturn: true, cancellation);
             }
             catch (StorageFailedException e) when (!e.IsFull)
             {
@@ -121,12 +124,14 @@ internal static class NodeProcess
     };
 
     /// <summary>Runs the node once. Returns the exit code, or null to restart.</summary>
-    private static async Task<int?> RunOnceAsync(
-        NodeStartup startup, Config given, Action<IServiceCollection> replace, bool isReturn, CancellationToken cancellation)
+    private static async Task<int?> RunOnceAsync(NodeStartup startup, ProcessParts process, bool isReturn, CancellationToken cancellation)
     {
         var (settings, capabilities, storageOptions, level) = startup;
         cancellation.ThrowIfCancellationRequested();
-        settings.CheckPorts();
+        if (isReturn)
+            new NodePorts(settings).CheckForReturn();
+        else
+            settings.CheckPorts();
         if (!storageOptions.AcceptLoss)
             new RefusalFile(settings.Data).ThrowIfPresent();
         using var directory = DataDirectory.Open(settings.Data, settings.Name);
@@ -142,7 +147,7 @@ internal static class NodeProcess
                 directory.CountStart(storage);
                 KeepPrivate(directory, log);
                 var resources = new NodeResources(directory, storage, failure, log) { LogLevel = level };
-                isDowned = await RunAsync(settings, given, capabilities, resources, replace, isReturn, cancellation);
+                isDowned = await RunAsync(settings, process, capabilities, resources, isReturn, cancellation);
             }
 
             // Closing the storage commits the last writes, which can also fail.
@@ -183,7 +188,8 @@ internal static class NodeProcess
     }
 
     /// <summary>
-    /// A hung write cannot be cancelled, and the storage cannot be closed before it ends. An actor that waits for it keeps the ports open.
+    /// A hung write cannot be cancelled, and the storage cannot be closed before it ends. An actor that waits for it keeps the peers' ports
+    /// open.
     /// </summary>
     private static async Task WaitForDiskAsync(NodeStorage storage, ActorSystem system)
     {
@@ -236,26 +242,31 @@ internal static class NodeProcess
     /// <summary>Runs the host, and returns whether Akka ended it as a downed node.</summary>
     private static async Task<bool> RunAsync(
         NodeSettings settings,
-        Config given,
+        ProcessParts process,
         IReadOnlyList<Capability> capabilities,
         NodeResources resources,
-        Action<IServiceCollection> replace,
         bool isReturn,
         CancellationToken cancellation)
     {
         var (directory, failure) = (resources.Directory, resources.Failure);
-        await using var app = Build(settings, capabilities, resources, replace);
+        var hasStarted = false;
+        await using var app = Build(settings, capabilities, resources, services =>
+        {
+            services.AddSingleton(process.Ports.Lend(process.Standby.StopAsync, KeepsPortsOpen));
+            process.Replace(services);
+        });
         failure.StopOn(app.Lifetime);
         if (LogThreshold.HidesAkkaDebug(settings.Config))
             resources.Log.Warning("akka.loglevel=DEBUG adds nothing to this log. Set actordist.log.level=debug instead");
         var endpoints = new EndpointsFile(directory.Path);
         app.Lifetime.ApplicationStarted.Register(() => NodeHost.Announce(app, settings, directory.Identity, endpoints));
         app.Lifetime.ApplicationStarted.Register(
-            () => WarnOfIgnoredSettings(given, app.Services.GetRequiredService<ActorSystem>(), settings.Peers, resources.Log));
+            () => WarnOfIgnoredSettings(process.Given, app.Services.GetRequiredService<ActorSystem>(), settings.Peers, resources.Log));
         try
         {
             // A stop waits for the start, because an actor system that has begun to join must leave again.
             await app.StartAsync(CancellationToken.None);
+            hasStarted = true;
         }
         catch (Exception) when (failure.IsReturn || (failure.StartsAgain && !cancellation.IsCancellationRequested))
         {
@@ -286,6 +297,15 @@ internal static class NodeProcess
         finally
         {
             endpoints.Delete();
+        }
+
+        bool KeepsPortsOpen()
+        {
+            // A return whose start fails is tried again.
+            var isFollowed = !hasStarted || failure.StartsAgain;
+            if (isFollowed)
+                process.Standby.Start();
+            return isFollowed;
         }
     }
 

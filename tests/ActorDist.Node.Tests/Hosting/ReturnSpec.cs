@@ -48,17 +48,15 @@ public sealed class ReturnSpec : IDisposable
         await Eventually.HoldsAsync(() => settings.HttpTokens.Accept("renewed"), "the node still reloads its tokens");
     }
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task A_return_that_finds_a_port_taken_is_retried_and_counted_once(bool isPeerPort)
+    [Fact]
+    public async Task A_return_that_finds_its_port_taken_answers_clients_while_it_retries_and_is_counted_once()
     {
-        await using var node = new RunningNode { HttpPort = TestPorts.Next() };
+        await using var node = new RunningNode();
         await node.InitializeAsync();
         Assert.Matches(Returns(0), await node.Http.GetStringAsync("/metrics", Cancel));
 
         // The port is taken after the node's own check, so the first attempt fails while it starts. The next ones fail at that check.
-        using var intruder = new TcpListener(IPAddress.Loopback, isPeerPort ? node.Port : node.HttpPort);
+        using var intruder = new TcpListener(IPAddress.Loopback, node.Port);
         node.BeforeStart = () =>
         {
             node.BeforeStart = null;
@@ -69,10 +67,67 @@ public sealed class ReturnSpec : IDisposable
         await Eventually.HoldsAsync(
             () => node.ExitCode.IsCompleted || errors.Text.Contains("keeps trying: Cannot listen", StringComparison.Ordinal),
             () => $"the node tries again; it has printed: {errors.Text}");
+
+        using var write = await node.Http.PutAsync("/v1/registers/a", new StringContent("1"), Cancel);
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, write.StatusCode);
+        Assert.Contains("is restarting", await write.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, (await node.Http.GetAsync("/ready", Cancel)).StatusCode);
+        using var pbm = await ConnectAsync(node.PbmPort);
+        Assert.Equal(0, await pbm.GetStream().ReadAsync(new byte[1], Cancel));
+
         intruder.Stop();
         await IsBackAsync(node, ended);
 
         Assert.Matches(Returns(1), await node.Http.GetStringAsync("/metrics", Cancel));
+    }
+
+    [Fact]
+    public async Task The_ports_for_clients_stay_open_during_returns_and_close_with_the_process()
+    {
+        var node = new RunningNode();
+        int[] ports;
+        await using (node)
+        {
+            await node.InitializeAsync();
+            ports = [node.Http.BaseAddress!.Port, node.PbmPort];
+            for (var count = 0; count < 3; count++)
+            {
+                var back = IsBackAsync(node, CutOff(node));
+                while (await Task.WhenAny(back, Task.Delay(TimeSpan.FromMilliseconds(10), Cancel)) != back)
+                {
+                    foreach (var port in ports)
+                        (await ConnectAsync(port)).Dispose();
+                }
+
+                await back;
+            }
+
+            Assert.Equal("response", (await node.PbmAsync("cluster show")).GetProperty("type").GetString());
+        }
+
+        foreach (var port in ports)
+            await Assert.ThrowsAsync<SocketException>(() => ConnectAsync(port));
+    }
+
+    [Fact]
+    public async Task A_request_that_arrives_during_a_return_is_served_after_it()
+    {
+        await using var node = new RunningNode();
+        await node.InitializeAsync();
+        using var client = new HttpClient { BaseAddress = node.Http.BaseAddress };
+        Task<HttpResponseMessage>? waiting = null;
+        node.BeforeStart = () => waiting = client.GetAsync("/v1/crdts/types", Cancel);
+
+        await IsBackAsync(node, CutOff(node));
+
+        Assert.Equal(HttpStatusCode.OK, (await waiting!).StatusCode);
+    }
+
+    private static async Task<TcpClient> ConnectAsync(int port)
+    {
+        var client = new TcpClient();
+        await client.ConnectAsync(IPAddress.Loopback, port, Cancel);
+        return client;
     }
 
     private static string Returns(int count) => $@"(?m)^actordist_node_returns_total(\{{.*\}})? {count}\b";
