@@ -24,10 +24,15 @@ internal sealed class KeyedWriteActor : ReceiveActor, IWithTimers
     public ITimerScheduler Timers { get; set; } = null!;
 
     /// <summary>A node that has not joined may serve keyed writes through this one, unknown to the backup's coordinator.</summary>
-    private bool ServesUnjoinedNode => _directory.Contacts.Any(contact => contact is { IsVoting: true, Members.Count: 0 });
+    private bool ServesUnjoinedNode =>
+        _directory.Contacts.Any(contact => contact is { IsVoting: true, Members.Count: 0 } && !HasJoined(contact.Node));
 
     public static Props Props(KeyedWrites writes, NodeDirectory directory) =>
         Akka.Actor.Props.Create(() => new KeyedWriteActor(writes, directory));
+
+    /// <summary>A node greets only until it is Up. After a quick join, its last greeting still says that it has not joined.</summary>
+    private static bool HasJoined(NodeDescription node) => Akka.Cluster.Cluster.Get(Context.System).State.Members
+        .Any(member => member.UniqueAddress.Uid == node.Uid && member.Status == Akka.Cluster.MemberStatus.Up);
 
     private void Handle(KeyedWriteRequest request)
     {
