@@ -148,6 +148,16 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
+    public async Task A_repeated_scaling_request_is_shown_as_a_replay()
+    {
+        using var client = Connect(Cluster.Nodes);
+        var name = $"replay-{Guid.NewGuid():N}";
+
+        Assert.False((await client.Groups.SubmitAsync(name, name, 1, Cancellation)).IsReplay);
+        Assert.True((await client.Groups.SubmitAsync(name, name, 1, Cancellation)).IsReplay);
+    }
+
+    [Fact]
     public async Task A_repeated_keyed_transfer_applies_once_and_a_failed_condition_runs_the_else_steps()
     {
         using var client = Connect(Cluster.Nodes);
@@ -160,10 +170,11 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
             Else = [Step.Get(from)],
             Name = $"order-{from}",
         };
-        foreach (var _ in Enumerable.Range(0, 2))
+        foreach (var isRetry in (bool[])[false, true])
         {
             var moved = await client.Transactions.RunAsync(order, Cancellation);
             Assert.True(moved.Succeeded);
+            Assert.Equal(isRetry, moved.IsReplay);
             Assert.Equal(["70", "30"], moved.Steps.Select(step => step.Value!.Text));
         }
 
