@@ -22,6 +22,8 @@ public sealed class HomeContentsTests : IDisposable
         Write("", "n1/data/identity", "n5/data/identity", "cloud/data/cloud.db", "faults.json");
     }
 
+    private AppSpec App => new([new AppBuild("App.csproj", _folder["build/App.dll"], [], [])], [], [], []);
+
     public void Dispose() => _folder.Dispose();
 
     [Fact]
@@ -59,6 +61,30 @@ public sealed class HomeContentsTests : IDisposable
 
         string[] kept = [".gitignore", "build/App.runtimeconfig.json", "n1/data/backups/monday.backup"];
         Assert.Equivalent(kept.Select(file => Path.GetFullPath(_folder[file])), Files(), strict: true);
+    }
+
+    [Theory]
+    [InlineData("app-shared/orders.db")]
+    [InlineData("n2/program/Main.cs")]
+    public void An_application_does_not_start_in_a_folder_of_the_users_that_a_fresh_start_would_delete(string file)
+    {
+        Write("", file);
+        var spec = ClusterSpec.Of(2, "lab", freePorts: false, []) with { App = App };
+
+        var error = Assert.Throws<ClusterException>(() => HomeContents.RequireNoForeignData(_home, spec));
+
+        Assert.Contains(Path.GetDirectoryName(Path.GetFullPath(_folder[file]))!, error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_application_never_gets_the_backups_of_a_node_even_if_earlier_ones_are_still_set_aside()
+    {
+        Write("{ \"runtimeOptions\": {} }", "n1/data/backups/monday.backup", "n1/actordist-backups/old", "build/App.runtimeconfig.json");
+        HomeContents.Delete(_home);
+
+        var error = Assert.Throws<ClusterException>(() => new AppFolders(_folder["n1"]).Install(App.Builds[0]));
+
+        Assert.Contains("actordist-backups", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Harness.Applications;
 
@@ -26,11 +27,15 @@ internal sealed class AppFolders(string node)
 
     /// <summary>Gives the node a build. It must not be running.</summary>
     /// <returns>The files that the build has changed, but that stay as the application wrote them.</returns>
+    /// <exception cref="ClusterException">The backups of an earlier node cannot be set aside.</exception>
     public IReadOnlyList<string> Install(AppBuild build)
     {
         var entries = Directory.CreateDirectory(Data).EnumerateFileSystemInfos().Take(2).ToList();
-        if (!IsInstalled && entries is [DirectoryInfo { Name: Backups } backups] && !Directory.Exists(_backupsAside))
+        if (!IsInstalled && entries is [DirectoryInfo { Name: Backups } backups])
         {
+            if (Directory.Exists(_backupsAside))
+                throw new ClusterException($"{backups.FullName} and {_backupsAside} both hold earlier backups. Move one of them away.");
+
             backups.MoveTo(_backupsAside);
             Console.Error.WriteLine($"note: the earlier cluster's backups are in {_backupsAside} until the next --fresh.");
         }

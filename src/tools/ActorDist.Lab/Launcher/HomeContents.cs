@@ -33,8 +33,18 @@ internal static class HomeContents
             var names = data.Exists ? data.GetFileSystemInfos().Select(entry => entry.Name).ToList() : [];
             names.Remove(AppFolders.Backups);
             if (names.Count > 0 && !names.Exists(name => name is "identity" or "cloud.db"))
-                throw new ClusterException($"{data.FullName} holds files that are not a cluster's. Move them, or pass another --home.");
+                throw ForeignFilesIn(data.FullName);
         }
+
+        if (spec.App is null)
+            return;
+
+        var applications = folders.Select(folder => new AppFolders(folder));
+        var unclaimed = applications.Where(app => !app.IsInstalled).Select(app => app.Program).ToList();
+        if (!HoldsApplication(home))
+            unclaimed.Add(Path.Combine(home.Folder, AppSpec.SharedFolder));
+        if (unclaimed.Find(folder => Directory.Exists(folder) && Directory.EnumerateFileSystemEntries(folder).Any()) is { } used)
+            throw ForeignFilesIn(used);
     }
 
     /// <summary>Finds the obstacles to <see cref="Delete"/> that stopping the cluster would not remove.</summary>
@@ -62,7 +72,7 @@ internal static class HomeContents
             foreach (var folder in ProcessFolders(home).Where(MayDelete).ToList())
                 DeleteProcessFolder(folder);
             var shared = Path.Combine(home.Folder, AppSpec.SharedFolder);
-            if (File.Exists(home.SpecFile) && home.Spec.App is not null && Directory.Exists(shared))
+            if (HoldsApplication(home) && Directory.Exists(shared))
                 Directory.Delete(shared, recursive: true);
             if (File.Exists(home.SpecFile))
                 DeleteFiles(home.Folder, ClusterFiles);
@@ -79,6 +89,11 @@ internal static class HomeContents
     public static void RecordShutdown(ClusterHome home) => HomeFile.Write(home, ShutdownFile, $"{DateTimeOffset.UtcNow:O}");
 
     public static string? LastShutdown(ClusterHome home) => HomeFile.Read<string>(home, ShutdownFile);
+
+    private static bool HoldsApplication(ClusterHome home) => File.Exists(home.SpecFile) && home.Spec.App is not null;
+
+    private static ClusterException ForeignFilesIn(string folder) =>
+        new($"{folder} holds files that are not a cluster's. Move them, or pass another --home.");
 
     private static IEnumerable<string> ProcessFolders(ClusterHome home) =>
         NodeNames.Append(CloudSpec.Name).Append(Dashboard).Select(process => Path.Combine(home.Folder, process));
