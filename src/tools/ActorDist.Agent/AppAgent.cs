@@ -136,6 +136,7 @@ internal sealed class AppAgent
         _host = services.GetService<IHostApplicationLifetime>();
         var own = akka.Configuration.GetOrElse(Config.Empty);
         akka.AddHocon(Overrides(HostedSystemName.Of(akka), own), HoconAddMode.Prepend);
+        ManagementSetup.ClearAddress(akka);
         if (_settings.IsMember)
             akka.WithExtension<ProblemWatch.Provider>().AddStartup((started, _) => Attach(started));
     }

@@ -42,10 +42,22 @@ internal static class AppPorts
         return ofBuilds.Concat(spec.App.Arguments).Concat(spec.App.Variables).Concat(spec.Settings).SelectMany(Placeholders.PortsIn);
     }
 
-    /// <summary>The HOCON that moves the well-known ports.</summary>
-    public static IEnumerable<string> SettingsOf(NodeSpec node) => WellKnown
-        .Where(port => node.NamedPorts?.ContainsKey(port.Name) is true)
-        .Select(port => $"{port.Setting} = {node.NamedPorts![port.Name]}");
+    /// <summary>The HOCON that moves the well-known ports, and Akka.Management's host.</summary>
+    public static IEnumerable<string> SettingsOf(NodeSpec node)
+    {
+        foreach (var (name, setting) in WellKnown)
+        {
+            if (node.NamedPorts?.TryGetValue(name, out var port) is true)
+                yield return $"{setting} = {port}";
+        }
+
+        // Cluster Bootstrap forms a cluster only on a node that finds its own address among the discovered ones.
+        yield return $"akka.management.http.hostname = \"{node.Host}\"";
+        yield return $"akka.management.http.bind-hostname = \"{node.Host}\"";
+
+        // By default it expects one node per host, and would ignore the other nodes on this one.
+        yield return "akka.management.cluster.bootstrap.contact-point.filter-on-fallback-port = off";
+    }
 
     private static Dictionary<string, int> Complete(NodeSpec node, List<string> names, Func<int> nextPort)
     {

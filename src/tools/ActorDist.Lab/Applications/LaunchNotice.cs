@@ -34,8 +34,8 @@ internal static class LaunchNotice
             if (!environment.IsNamed)
                 yield return "  Nothing names an environment. To run as Production, pass: --env DOTNET_ENVIRONMENT=Production";
             yield return app.OwnJoin || !build.IsMember
-                ? "  The lab chooses the ports, and can inject faults into Akka's transport."
-                : "  The lab chooses the ports and the seeds, and can inject faults into Akka's transport.";
+                ? "  The lab chooses the addresses, and can inject faults into Akka's transport."
+                : "  The lab chooses the addresses and the seeds, and can inject faults into Akka's transport.";
             if (app.OwnJoin && build.IsMember)
                 yield return "  It joins in its own way. If it lists seeds, they stand for the first members, in order.";
             var data = new AppFolders(Path.Combine(home.Folder, node.Name)).Data;
