@@ -11,8 +11,6 @@ namespace ActorDist.Lab.Timelines;
 /// </summary>
 internal sealed class AppFeed(string folder)
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(1);
-
     private readonly Dictionary<ProcessIdentity, long> _positions = [];
     private readonly AppShards _shards = new();
     private volatile AppReading _latest = new([], new Dictionary<string, ShardHome>(StringComparer.Ordinal));
@@ -65,12 +63,9 @@ internal sealed class AppFeed(string folder)
         if (node.Identity is not { } process)
             return null;
 
-        var at = new Uri(node.Spec.Http, $"cluster/local-events?kinds={Timeline.EventKinds}&after={_positions.GetValueOrDefault(process)}");
-        var reply = await NodeHttp.SendAsync(HttpMethod.Get, at, body: null, Timeout, cancellation);
-        return reply.IsDone ? new Answer(process, reply.Read<LocalEvents>(at)) : null;
+        var read = await LocalEvents.ReadAsync(node, Timeline.EventKinds, _positions.GetValueOrDefault(process), cancellation);
+        return read is null ? null : new Answer(process, read);
     }
 
     private sealed record Answer(ProcessIdentity Process, LocalEvents Read);
-
-    private sealed record LocalEvents(long Last, IReadOnlyList<EventLine> Events);
 }

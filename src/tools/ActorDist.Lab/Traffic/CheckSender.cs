@@ -1,10 +1,8 @@
 using System.Diagnostics;
 using ActorDist.Harness.Processes;
-using ActorDist.Harness.Runs;
 using ActorDist.Lab.AppChecks;
 using ActorDist.Lab.AppChecks.Models;
 using ActorDist.Lab.Timelines;
-using ActorDist.Management.Timelines;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Traffic;
@@ -97,7 +95,7 @@ internal sealed class CheckSender : IAppSender
 
         var result = await new CheckAudit(_client).RunAsync(_client.History.Keys, ServingNodes(), CancellationToken.None);
         var isUnchanged = string.Equals(before, await StableStateAsync(), StringComparison.Ordinal);
-        Report(result.Violation);
+        await ReportAsync(result.Violation);
         if (!isUnchanged)
             Tally.SetUnverified("a node or a link failed during the final reads.");
         else if (result.UnreadKeys > 0)
@@ -136,7 +134,7 @@ internal sealed class CheckSender : IAppSender
                 if (!string.Equals(state, await StableStateAsync(), StringComparison.Ordinal))
                     continue;
 
-                Report(result.Violation);
+                await ReportAsync(result.Violation);
                 auditedState = result.UnreadKeys == 0 ? state : null;
                 auditedAt = now;
             }
@@ -147,30 +145,13 @@ internal sealed class CheckSender : IAppSender
         }
     }
 
-    private void Report(Violation? violation)
+    private async Task ReportAsync(Violation? violation)
     {
         if (violation is null)
             return;
 
-        var story = Story.Tell(violation, FaultLog.Read(_home).Select(ToEvent));
+        var story = Story.Tell(violation, await FaultHistory.ReadAsync(_home, _began));
         Tally.SetViolation(violation, [.. story.Select(step => new StoryStep(_began.AddSeconds(step.Seconds), step.What, step.Detail))]);
-    }
-
-    private RunEvent ToEvent(FaultRecord fault)
-    {
-        var seconds = (fault.At - _began).TotalSeconds;
-        var nodes = Names.Of(fault.Nodes);
-        return fault.Action switch
-        {
-            "kill" => new RunEvent(seconds, Story.Fault, $"{nodes} was killed"),
-            "stop" => new RunEvent(seconds, Story.Fault, $"{nodes} was stopped"),
-            "pause" => new RunEvent(seconds, Story.Fault, $"{nodes} was paused"),
-            "partition" => new RunEvent(seconds, Story.Fault, $"{nodes} was cut off from the others"),
-            "start" => new RunEvent(seconds, Story.Repair, $"{nodes} was started"),
-            "resume" => new RunEvent(seconds, Story.Repair, $"{nodes} resumed"),
-            "heal" => new RunEvent(seconds, Story.Repair, "the links were healed"),
-            _ => new RunEvent(seconds, Story.Fault, string.Join(' ', fault.Nodes.Prepend(fault.Action))),
-        };
     }
 
     private List<NodeSpec> ServingNodes() =>
