@@ -48,6 +48,22 @@ public sealed class ApplicationDoctorSpec
     }
 
     [Fact]
+    [FullTier]
+    public async Task Losses_that_are_too_few_for_a_problem_are_still_counted()
+    {
+        await using var worker = await ShopMember.StartAsync("worker", seed: null, new() { PbmEnabled = false });
+        await using var web = await ShopMember.StartAsync("web", worker, new() { PbmPort = 0 });
+        var pbm = ClusterDashboard.Find(web.System)!;
+
+        for (var sent = 0; sent < 3; sent++)
+            worker.System.ActorSelection("/user/missing").Tell(new Refund());
+
+        await DoctorSaysAsync(pbm, exitCode: 0, $"Messages lost since the start: 3 Refund on {worker.Name}.", "Status: ok");
+        using var json = JsonDocument.Parse((await RunAsync(pbm, "cluster", "doctor", "--json")).Text);
+        Assert.Equal(3, Assert.Single(json.RootElement.GetProperty("lost").EnumerateArray()).GetProperty("count").GetInt32());
+    }
+
+    [Fact]
     public async Task A_node_that_has_not_joined_names_its_seeds()
     {
         // The seed is this node's own listener under another system name, which it refuses.
@@ -82,4 +98,6 @@ public sealed class ApplicationDoctorSpec
         using var errors = new StringWriter();
         return (await PbmApp.RunAsync([$"{pbm.PbmEndPoint}", .. command], output, errors, Cancel), $"{output}{errors}");
     }
+
+    private sealed record Refund;
 }

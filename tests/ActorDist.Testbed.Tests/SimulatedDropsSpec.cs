@@ -61,6 +61,55 @@ public sealed class SimulatedDropsSpec
     }
 
     [SimulatedFact]
+    public async Task Losses_are_listed_however_slowly_they_come()
+    {
+        await using var cluster = await StartAsync();
+        var system = ((HostedNode)cluster.First).System;
+        var stopsAtOnce = Backoff.OnStop(Props.Create<Quitter>(), "child", TimeSpan.FromHours(1), TimeSpan.FromHours(1), 0, -1);
+        IActorRef[] targets =
+        [
+            system.ActorOf(Props.Create<Quitter>(), "named"),
+            system.ActorOf(Props.Create<Quitter>()),
+            system.ActorOf(Props.Create<Deaf>(), "deaf"),
+            system.ActorOf(BackoffSupervisor.Props(stopsAtOnce), "backoff"),
+        ];
+
+        using (Send(targets, interval: 20 * Second))
+        {
+            await Task.Delay(230 * Second);
+            var list = string.Join('\n', await cluster.ProblemsAsync());
+            foreach (var target in targets)
+                Assert.Matches($"{Regex.Escape(target.Path.ToStringWithoutAddress())}: .*of the type Order", list);
+        }
+
+        await Task.Delay(60 * Second);
+        Assert.Empty(await cluster.ProblemsAsync());
+    }
+
+    /// <summary>Remoting discards a message at once for 5 s after a failed connection, and a later one when the next has failed.</summary>
+    [SimulatedTheory]
+    [InlineData(1)]
+    [InlineData(20)]
+    public async Task Messages_to_a_node_that_has_left_are_listed(int secondsApart)
+    {
+        await using var cluster = await StartAsync(nodes: 2);
+        var system = ((HostedNode)cluster.First).System;
+        var leaving = (HostedNode)cluster.Nodes[1];
+        leaving.System.ActorOf(Props.Create<Worker>(), "worker");
+        var selection = system.ActorSelection($"{TestedNode.AddressOf("shop", leaving)}/user/worker");
+        var worker = await selection.ResolveOne(10 * Second);
+
+        await cluster.StopAsync(leaving.Name);
+        using var traffic = Send([worker], secondsApart * Second);
+        using var receipts = new Timer(_ => selection.Tell(new Receipt()), state: null, TimeSpan.Zero, secondsApart * Second);
+        await Task.Delay(20 * secondsApart * Second);
+
+        var list = string.Join('\n', await cluster.ProblemsAsync());
+        Assert.Contains($"Order could not be sent to 127.0.0.1:{leaving.Port}, which is no member", list, StringComparison.Ordinal);
+        Assert.Contains($"Receipt could not be sent to 127.0.0.1:{leaving.Port}", list, StringComparison.Ordinal);
+    }
+
+    [SimulatedFact]
     public async Task Replies_without_a_recipient_late_replies_and_routine_warnings_raise_nothing()
     {
         await using var cluster = await StartAsync();
@@ -74,10 +123,10 @@ public sealed class SimulatedDropsSpec
         }
     }
 
-    private static Timer Send(IEnumerable<IActorRef> targets) => new(
-        _ => targets.ToList().ForEach(target => target.Tell(new Order(Secret))), state: null, TimeSpan.Zero, Second / 10);
+    private static Timer Send(IEnumerable<IActorRef> targets, TimeSpan? interval = null) => new(
+        _ => targets.ToList().ForEach(target => target.Tell(new Order(Secret))), state: null, TimeSpan.Zero, interval ?? Second / 10);
 
-    private static async Task<TestedCluster> StartAsync()
+    private static async Task<TestedCluster> StartAsync(int nodes = 1)
     {
         var hocon = $$"""
             akka.scheduler.tick-duration = 50ms
@@ -87,7 +136,7 @@ public sealed class SimulatedDropsSpec
               circuit-breaker { max-failures = 1000000, call-timeout = 10s, reset-timeout = 10s }
             }
             """;
-        var cluster = await TestedCluster.StartAsync(1, (services, node) => services.AddAkka("shop", akka => akka
+        var cluster = await TestedCluster.StartAsync(nodes, (services, node) => services.AddAkka("shop", akka => akka
             .AddHocon(hocon, HoconAddMode.Prepend)
             .AddHocon(ClusterSharding.DefaultConfig(), HoconAddMode.Append)
             .WithRemoting("127.0.0.1", node.Port)
@@ -130,6 +179,8 @@ public sealed class SimulatedDropsSpec
     {
         protected override void OnReceive(object message) => Sender.Tell(new Receipt());
     }
+
+    private sealed class Deaf : ReceiveActor;
 
     private sealed class Quitter : ReceiveActor
     {

@@ -71,7 +71,7 @@ internal sealed class FailureTap(ExtendedActorSystem system, IFailureSink sink) 
         if (recipient is "/deadLetters")
             ReadDiscarded(letter.Message);
         else if (StartsWithAny(recipient, Guardians) && !StartsWithAny(recipient, RemotingPaths))
-            sink.Undelivered(recipient, letter.Message.GetType());
+            sink.Undelivered(recipient, WrappedMessage.Unwrap(letter.Message).GetType());
     }
 
     /// <summary>
@@ -89,8 +89,13 @@ internal sealed class FailureTap(ExtendedActorSystem system, IFailureSink sink) 
 
         var path = dropper.Path.ToStringWithoutAddress();
         var type = WrappedMessage.Unwrap(message).GetType();
-        if (LoggedFailure.IsAkkas(cell.Props.Type) && !LoggedFailure.IsAkkas(type) && !StartsWithAny(path, RemotingPaths))
+        if (!LoggedFailure.IsAkkas(cell.Props.Type) || LoggedFailure.IsAkkas(type))
+            return;
+
+        if (!StartsWithAny(path, RemotingPaths))
             sink.Dropped(path, type);
+        else if (UnsentMessage.PeerOf(cell, path) is { } peer)
+            sink.Unsent(peer, type);
     }
 
     /// <summary>Akka's own actors leave late messages unhandled on purpose, so only the application's actors and entities count.</summary>
@@ -177,6 +182,9 @@ internal interface IFailureSink
     void Dropped(string actor, Type messageType);
 
     void Undelivered(string recipient, Type messageType);
+
+    /// <summary>Remoting has given up on a message of the application. The peer is a host and port.</summary>
+    void Unsent(string peer, Type messageType);
 
     void Unhandled(string actor, Type messageType);
 

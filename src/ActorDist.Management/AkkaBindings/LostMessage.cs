@@ -12,7 +12,8 @@ namespace ActorDist.Management.AkkaBindings;
 /// <param name="Peer">The host of the other node, with its port if that is known.</param>
 internal sealed partial record LostMessage(LossKind Kind, string Peer)
 {
-    private const string EndpointsPath = "/system/endpointManager/";
+    public const string EndpointsPath = "/system/endpointManager/";
+
     private const int MaxTypeLength = 200;
     private const int RegexTimeoutMs = 10_000;
 
@@ -93,7 +94,7 @@ internal sealed partial record LostMessage(LossKind Kind, string Peer)
     }
 
     /// <summary>An endpoint has a name such as <c>reliableEndpointWriter-akka.tcp%3A%2F%2Fshop%40host%3A4053-1</c>.</summary>
-    private static string PeerOf(string actor)
+    public static string PeerOf(string actor)
     {
         var name = Uri.UnescapeDataString(actor[EndpointsPath.Length..].Split('/')[0]);
         var address = name[(name.IndexOf('@', StringComparison.Ordinal) + 1)..];

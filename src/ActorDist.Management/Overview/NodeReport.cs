@@ -49,6 +49,9 @@ internal sealed record NodeReport(
     /// <summary>Null if the member does not search for problems.</summary>
     internal IReadOnlyList<Problem>? Problems { get; init; }
 
+    /// <summary>The messages that the member has lost since its start.</summary>
+    internal IReadOnlyList<LostCount> Lost { get; init; } = [];
+
     internal static NodeReport Empty(string name, Akka.Cluster.Member member) =>
         new(name, member.Address.ToString(), member.Status.ToString(), member.UniqueAddress.Uid, 0, "", 0, 0, 0, 0, 0, [], [], []);
 

@@ -82,6 +82,7 @@ internal sealed class NodeReporter : ReceiveActor
             Shards = [.. regions.SelectMany(type => _shards.GetValueOrDefault(type, []))],
             Singletons = _singletons.Read(),
             Problems = ProblemWatch.Of(Context.System).Problems,
+            Lost = ProblemWatch.Of(Context.System).Lost,
         };
     }
 }

@@ -44,6 +44,7 @@ internal sealed class OverviewSerializer : ProtobufSerializer
             shard => new Schema.ShardReport { Type = shard.Type, Shard = shard.Shard, Entities = shard.Entities }));
         if (report.Problems is { } problems)
             schema.Problems = new Schema.ProblemList { Problems = { problems.Select(EncodeProblem) } };
+        schema.Problems?.Lost.AddRange(report.Lost.Select(lost => new Schema.LostCount { Type = lost.Type, Count = lost.Count }));
         foreach (var peer in report.Peers)
         {
             var row = new Schema.PeerReport
@@ -92,6 +93,7 @@ internal sealed class OverviewSerializer : ProtobufSerializer
         Regions = [.. report.Regions],
         Singletons = [.. report.Singletons.Select(each => new SingletonReport(each.Path, each.Running))],
         Problems = report.Problems?.Problems.Select(DecodeProblem).ToArray(),
+        Lost = [.. report.Problems?.Lost.Select(lost => new LostCount(lost.Type, lost.Count)) ?? []],
     };
 
     private static Schema.Problem EncodeProblem(Problem problem) => new()

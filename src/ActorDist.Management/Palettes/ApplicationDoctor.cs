@@ -21,16 +21,20 @@ internal sealed class ApplicationDoctor(ActorSystem system, Func<Member, string>
         success: reports =>
         {
             var list = ProblemList.Of(reports);
-            client.Tell(Response(list, checkedMembers: reports.Length - list.Unchecked.Count));
+            client.Tell(Response(list, reports));
             return list.Problems.Count == 0 ? CommandResponse.Empty : new ErroredCommandResponse("");
         },
         failure: e => new ErroredCommandResponse(e.Message));
 
-    private static CommandResponse Response(ProblemList list, int checkedMembers)
+    private static CommandResponse Response(ProblemList list, NodeReport[] reports)
     {
+        var checkedMembers = reports.Length - list.Unchecked.Count;
+        var lost = reports.SelectMany(report => report.Lost.Select(each => new { report.Node, each.Type, each.Count })).ToList();
+        var losses = string.Join(", ", lost.Select(each => $"{each.Count} {each.Type} on {each.Node}"));
         var status = list.Problems.Count == 0 ? "ok" : "critical";
         var summary = TextTable.Lines(
             list.Unchecked.Count == 0 ? null : $"Not checked: {string.Join(", ", list.Unchecked)}. Add or upgrade the package there.",
+            lost.Count == 0 ? null : RowText.Of($"Messages lost since the start: {losses}."),
             $"Members checked: {checkedMembers}. Problems: {list.Problems.Count}.",
             $"Status: {status}");
         var rows = list.Problems.Select(problem =>
@@ -48,7 +52,7 @@ internal sealed class ApplicationDoctor(ActorSystem system, Func<Member, string>
             problem.Since,
             problem.Exception,
         });
-        var data = new { Status = status, Checks = checks, list.Unchecked };
+        var data = new { Status = status, Checks = checks, list.Unchecked, Lost = lost };
         return new CommandResponse(string.Join('\n', rows.Append(summary)), final: false, data)
             .OnTerminal(() => string.Join("\n\n", list.Problems.Select(Paragraph).Append(summary)));
     }

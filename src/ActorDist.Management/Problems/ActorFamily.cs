@@ -14,6 +14,9 @@ internal static class ActorFamily
         };
     }
 
+    /// <summary>An actor with a generated name was not meant to last, so a late reply to it is normal.</summary>
+    public static bool HasGeneratedName(string actor) => actor.Contains("/$", StringComparison.Ordinal);
+
     /// <summary>The end of a line that stands for this many actors.</summary>
     public static string Others(int count) => count == 1 ? "" : $" Siblings with this problem: at least {count - 1}.";
 }

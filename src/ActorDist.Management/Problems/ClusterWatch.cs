@@ -18,6 +18,7 @@ internal sealed class ClusterWatch(ActorSystem system)
     private readonly Dictionary<ActorRefWithCell, RouterWatch> _routers = [];
     private readonly Onsets _notUp = new();
     private readonly Onsets _unreachable = new();
+    private volatile HashSet<string>? _members;
 
     /// <summary>Null if this node does not search for a second cluster.</summary>
     public SplitWatch? Split { get; set; } = new(system);
@@ -31,6 +32,9 @@ internal sealed class ClusterWatch(ActorSystem system)
         var advice = JoinAdvice.Of(system);
         return new Problem(ProblemChecks.Membership, Actor: "", since, advice.Reason, advice.Remedy);
     }
+
+    /// <summary>Whether a host and port was no member at the last check. False until this node is Up. Any thread may call it.</summary>
+    public bool IsStranger(string peer) => _members is { } members && !members.Contains(peer);
 
     /// <summary>Starts to watch an actor if it is a region, a router, or a singleton's manager or proxy.</summary>
     public void Visit(ActorRefWithCell actor)
@@ -60,6 +64,7 @@ internal sealed class ClusterWatch(ActorSystem system)
         if (status is not MemberStatus.Up)
             return problems;
         UpSince ??= now;
+        _members = state.Members.Select(member => UnsentMessage.PeerOf(member.Address)).ToHashSet(StringComparer.Ordinal);
         if (Split is { } split)
             problems.AddRange(await split.CheckAsync(cluster, state, now));
         var routers = _routers.Values.Where(router => router.NextCheck <= now).OrderBy(router => router.NextCheck).Take(MaxRoutersPerCheck);

@@ -26,6 +26,7 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
     private readonly ClusterWatch _cluster;
     private readonly long _startTimestamp = Stopwatch.GetTimestamp();
     private volatile RecurrenceLog? _recurrences = new();
+    private volatile LossLog? _losses = new();
     private volatile IReadOnlyList<Problem> _problems = [];
     private volatile IReadOnlyList<Problem> _allProblems = [];
     private DateTimeOffset? _stoppingSince;
@@ -47,6 +48,9 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
 
     /// <summary>The same, without the limit for each kind.</summary>
     public IReadOnlyList<Problem> AllProblems => _allProblems;
+
+    /// <summary>The application's lost messages since the start, also those that were too few for a problem.</summary>
+    public IReadOnlyList<LostCount> Lost => _losses?.Totals ?? [];
 
     public ActorStatistics Statistics { get; } = new();
 
@@ -87,6 +91,7 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
     {
         _cluster.Split = null;
         _recurrences = null;
+        _losses = null;
     }
 
     void IFailureSink.FailedToRecover(string actor, Exception cause) => Add(FailureKind.Recovery, actor, cause);
@@ -107,24 +112,50 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
     {
         Statistics.DeadLetters.Increment(messageType.Name);
         _recurrences?.AddDropped(actor, messageType.Name, Now);
+        if (LossLog.Matters(messageType))
+            _losses?.AddDropped(actor, messageType.Name, Now);
     }
 
     void IFailureSink.Undelivered(string recipient, Type messageType)
     {
+        Statistics.DeadLetters.Increment(messageType.Name);
+        _failures.AddDeadLetter(recipient, messageType.Name, Now);
+
         // Akka's own messages, such as Terminated and PoisonPill, routinely reach an actor that has just stopped.
         if (!LoggedFailure.IsAkkas(messageType))
             _recurrences?.AddUndelivered(recipient, messageType.Name, Now);
-        Statistics.DeadLetters.Increment(messageType.Name);
-        _failures.AddDeadLetter(recipient, messageType.Name, Now);
+        if (LossLog.Matters(messageType))
+            _losses?.AddUndelivered(recipient, messageType.Name, Now);
+    }
+
+    void IFailureSink.Unsent(string peer, Type messageType)
+    {
+        if (!LossLog.Matters(messageType))
+            return;
+
+        // The check of the membership reports a member that cannot be reached.
+        if (_cluster.IsStranger(peer))
+            _losses?.AddUnsent(peer, messageType.Name, Now);
+        else
+            _losses?.Count(messageType.Name);
     }
 
     void IFailureSink.Unhandled(string actor, Type messageType)
     {
         Statistics.DeadLetters.Increment(messageType.Name);
         _failures.AddUnhandled(actor, messageType.Name, Now);
+        if (LossLog.Matters(messageType))
+            _losses?.AddDropped(actor, messageType.Name, Now);
     }
 
-    void IFailureSink.Lost(LostMessage message) => _lost.Add(message, Now);
+    void IFailureSink.Lost(LostMessage message)
+    {
+        _lost.Add(message, Now);
+
+        // A serializer may be missing for a moment while a node starts.
+        if (message.Kind is not LossKind.NoSerializer)
+            _losses?.Count(message.Type ?? "of unknown type");
+    }
 
     void IFailureSink.Refused(Address peer) => _cluster.Split?.Seeds.Refused(peer);
 
@@ -197,7 +228,8 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
         var failures = _failures.Problems(now, _stopped.StaysStopped);
         var lost = _lost.Problems(now, _cluster.UpSince);
         Problem[] problems = [.. failures, .. lost, .. stuck, .. _mailboxes.Check(now), .. await _cluster.CheckAsync(now)];
-        return [.. problems.Select(problem => WithException(problem, now)), .. _recurrences?.Problems(now, failures) ?? []];
+        Problem[] listed = [.. problems.Select(problem => WithException(problem, now)), .. _recurrences?.Problems(now, failures) ?? []];
+        return [.. listed, .. _losses?.Problems(now, listed) ?? []];
     }
 
     private Problem WithException(Problem problem, DateTimeOffset now)

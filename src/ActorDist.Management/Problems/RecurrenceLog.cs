@@ -38,8 +38,7 @@ internal sealed class RecurrenceLog
 
     public void AddUndelivered(string recipient, string messageType, DateTimeOffset now)
     {
-        // An actor with a generated name was not meant to last, so a late reply to it is normal.
-        if (recipient.Contains("/$", StringComparison.Ordinal))
+        if (ActorFamily.HasGeneratedName(recipient))
             return;
 
         lock (_lock)

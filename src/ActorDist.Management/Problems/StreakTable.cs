@@ -12,13 +12,17 @@ internal sealed class StreakTable(TimeSpan maxGap)
     {
         if (_streaks.TryGetValue(key, out var streak) && now - streak.Last <= maxGap)
         {
-            _streaks[key] = new Streak(actor, detail, streak.First, now, LastGap: now - streak.Last, streak.Count + 1);
+            var isSameSecond = now.ToUnixTimeSeconds() == streak.Last.ToUnixTimeSeconds();
+            _streaks[key] = new Streak(actor, detail, streak.First, now, LastGap: now - streak.Last, streak.Count + 1)
+            {
+                ActiveSeconds = isSameSecond ? streak.ActiveSeconds : streak.ActiveSeconds + 1,
+            };
             return;
         }
 
         if (_streaks.Count >= Capacity)
             EvictHalf();
-        _streaks[key] = new Streak(actor, detail, now, now, TimeSpan.Zero, Count: 1);
+        _streaks[key] = new Streak(actor, detail, now, now, TimeSpan.Zero, Count: 1) { ActiveSeconds = 1 };
     }
 
     /// <summary>Forgets the streaks that have ended, except those that <paramref name="keep"/> selects, and returns the rest.</summary>
@@ -45,6 +49,9 @@ internal sealed class StreakTable(TimeSpan maxGap)
 /// <summary>A run of similar events. The actor and the detail are those of the last one.</summary>
 internal readonly record struct Streak(string Actor, string Detail, DateTimeOffset First, DateTimeOffset Last, TimeSpan LastGap, long Count)
 {
+    /// <summary>The number of different seconds that had an event.</summary>
+    public long ActiveSeconds { get; init; }
+
     /// <summary>Whether the events seem to go on. Under a backoff supervisor, each gap is about twice the last.</summary>
     public bool IsOngoing(DateTimeOffset now, TimeSpan minQuiet) => now - Last <= minQuiet || now - Last <= LastGap * 2.5;
 }
