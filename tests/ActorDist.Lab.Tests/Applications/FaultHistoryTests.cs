@@ -23,7 +23,10 @@ public sealed class FaultHistoryTests
 
         var told = FaultHistory.Merge(logged, recorded, Began).Select(each => $"{each.Seconds} {each.What}: {each.Detail}");
 
-        string[] expected = ["1 fault: n2 was cut off from the others", "25 fault: n2 was downed", "30 repair: the link faults are removed"];
+        string[] expected =
+        [
+            "1 fault: n2 was cut off from the others", "25 fault: n2 was downed", "30 repair: the link faults are removed",
+        ];
         Assert.Equal(expected, told, StringComparer.Ordinal);
     }
 }

@@ -2,7 +2,7 @@ using Akka.Hosting;
 
 namespace ActorDist.Agent.AkkaBindings;
 
-/// <summary>Akka.Management's setup class, which overrides HOCON. It is read by name, because an application may lack the package.</summary>
+/// <summary>Akka.Management's setup class, which overrides HOCON. It is read by name, because the package is optional.</summary>
 internal static class ManagementSetup
 {
     private const string TypeName = "Akka.Management.AkkaManagementSetup";
