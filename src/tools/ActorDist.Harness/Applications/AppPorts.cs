@@ -45,11 +45,8 @@ internal static class AppPorts
     /// <summary>The HOCON that moves the well-known ports, and Akka.Management's host.</summary>
     public static IEnumerable<string> SettingsOf(NodeSpec node)
     {
-        foreach (var (name, setting) in WellKnown)
-        {
-            if (node.NamedPorts?.TryGetValue(name, out var port) is true)
-                yield return $"{setting} = {port}";
-        }
+        if (node.NamedPorts is not { } ports)
+            yield break;
 
         // Cluster Bootstrap forms a cluster only on a node that finds its own address among the discovered ones.
         yield return $"akka.management.http.hostname = \"{node.Host}\"";
@@ -57,6 +54,8 @@ internal static class AppPorts
 
         // By default it expects one node per host, and would ignore the other nodes on this one.
         yield return "akka.management.cluster.bootstrap.contact-point.filter-on-fallback-port = off";
+        foreach (var (name, setting) in WellKnown.Where(port => ports.ContainsKey(port.Name)))
+            yield return $"{setting} = {ports[name]}";
     }
 
     private static Dictionary<string, int> Complete(NodeSpec node, List<string> names, Func<int> nextPort)
