@@ -48,6 +48,25 @@ internal sealed class SampleApplication : IDisposable
         return app;
     }
 
+    /// <summary>A web application with only the two added routes of <see cref="PlainAkka"/>. Unlike that, it runs on one node.</summary>
+    public static SampleApplication Minimal()
+    {
+        var app = new SampleApplication("Sample", "Microsoft.NET.Sdk.Web", "Akka.Cluster.Hosting");
+        app.Write("Program.cs", """
+            using Akka.Cluster.Hosting;
+            using Akka.Hosting;
+            using Akka.Remote.Hosting;
+
+            var builder = WebApplication.CreateBuilder(args);
+            builder.Services.AddAkka("sample", akka => akka.WithRemoting("127.0.0.1", 0).WithClustering());
+            var app = builder.Build();
+            Extra.Map(app);
+            app.Run();
+            """);
+        app.SetVersion("first");
+        return app;
+    }
+
     /// <summary>A console program without Akka.Hosting, sharding or HTTP. It takes the lab's settings unless IGNORES_LAB is set.</summary>
     public static SampleApplication Worker(int ownPort)
     {
@@ -95,7 +114,7 @@ internal sealed class SampleApplication : IDisposable
         return app;
     }
 
-    /// <summary>Edits the copy of examples/plain-akka. <paramref name="startCode"/> runs before its host starts.</summary>
+    /// <summary>Edits the web application. <paramref name="startCode"/> runs before its host starts.</summary>
     public void SetVersion(string version, string startCode = "") => Write("Extra.cs", $$"""
         using Akka.Actor;
 

@@ -72,7 +72,7 @@ public sealed class ApplicationButtonsSpec : IAsyncDisposable
     [Fact]
     public async Task Rebuild_shows_compiler_errors_and_a_crash_and_then_loads_the_fix()
     {
-        using var app = SampleApplication.PlainAkka();
+        using var app = SampleApplication.Minimal();
         await using var browser = await Browser.StartAsync();
         await _user.TypeAsync($"cluster.sh up 1 --free-ports {Settings} --app", app.Folder);
         _page = await browser.OpenAsync(new Uri(_user.Home.Dashboard!.Http, "#data"));
