@@ -42,10 +42,21 @@ internal static class AppPorts
         return ofBuilds.Concat(spec.App.Arguments).Concat(spec.App.Variables).Concat(spec.Settings).SelectMany(Placeholders.PortsIn);
     }
 
-    /// <summary>The HOCON that moves the well-known ports.</summary>
-    public static IEnumerable<string> SettingsOf(NodeSpec node) => WellKnown
-        .Where(port => node.NamedPorts?.ContainsKey(port.Name) is true)
-        .Select(port => $"{port.Setting} = {node.NamedPorts![port.Name]}");
+    /// <summary>The HOCON that moves the well-known ports, and Akka.Management's host.</summary>
+    public static IEnumerable<string> SettingsOf(NodeSpec node)
+    {
+        if (node.NamedPorts is not { } ports)
+            yield break;
+
+        // Cluster Bootstrap forms a cluster only on a node that finds its own address among the discovered ones.
+        yield return $"akka.management.http.hostname = \"{node.Host}\"";
+        yield return $"akka.management.http.bind-hostname = \"{node.Host}\"";
+
+        // By default it expects one node per host, and would ignore the other nodes on this one.
+        yield return "akka.management.cluster.bootstrap.contact-point.filter-on-fallback-port = off";
+        foreach (var (name, setting) in WellKnown.Where(port => ports.ContainsKey(port.Name)))
+            yield return $"{setting} = {ports[name]}";
+    }
 
     private static Dictionary<string, int> Complete(NodeSpec node, List<string> names, Func<int> nextPort)
     {
