@@ -49,6 +49,13 @@ public sealed class Cart : ReceivePersistentActor
 
     public override string PersistenceId { get; }
 
+    protected override void OnPersistFailure(Exception cause, object @event, long sequenceNr)
+    {
+        base.OnPersistFailure(cause, @event, sequenceNr);
+        if (_mistake == Mistake.SwallowedPersistFailure)
+            Sender.Tell(@event);
+    }
+
     private bool IsRetry(AddItem add) => _mistake switch
     {
         Mistake.NoDeduplication => false,
@@ -84,7 +91,14 @@ public sealed class Cart : ReceivePersistentActor
         var before = new CartContents([.. _items]);
         _items.Add(added.Item);
         _addedSinceStart.Add(added.Item);
-        if (LastSequenceNr % SnapshotInterval == 0)
-            SaveSnapshot(_mistake == Mistake.EarlySnapshot ? before : new CartContents([.. _items]));
+        if (LastSequenceNr % SnapshotInterval != 0)
+            return;
+
+        SaveSnapshot(_mistake switch
+        {
+            Mistake.EarlySnapshot => before,
+            Mistake.MutableSnapshot => new CartContents(_items),
+            _ => new CartContents([.. _items]),
+        });
     }
 }

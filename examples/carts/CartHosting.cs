@@ -38,9 +38,11 @@ public static class CartHosting
         return akka.WithShardRegion<Cart>(
             "cart",
             id => Props.Create(() => new Cart(id, mistake)),
-            HashCodeMessageExtractor.Create(Shards, message => (message as ICartCommand)?.CartId),
+            mistake == Mistake.UnstableShardId ? new UnstableExtractor() : HashCodeMessageExtractor.Create(Shards, CartIdOf),
             new ShardOptions { StateStoreMode = StateStoreMode.DData });
     }
+
+    private static string? CartIdOf(object message) => (message as ICartCommand)?.CartId;
 
     private static string SqlSettings(string connection) => $$"""
         akka.persistence {
@@ -50,4 +52,15 @@ public static class CartHosting
           snapshot-store.sql { connection-string = "{{connection}}", provider-name = SQLite.MS }
         }
         """;
+
+    private sealed class UnstableExtractor : IMessageExtractor
+    {
+        public string? EntityId(object message) => CartIdOf(message);
+
+        public object EntityMessage(object message) => message;
+
+        public string ShardId(object message) => ShardId(CartIdOf(message)!);
+
+        public string ShardId(string entityId, object? messageHint = null) => $"{(uint)entityId.GetHashCode() % Shards}";
+    }
 }

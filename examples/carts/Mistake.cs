@@ -26,6 +26,9 @@ public enum Mistake
     /// <summary>The route takes a timeout for a success.</summary>
     SwallowedTimeout,
 
+    /// <summary>The cart acknowledges an item although the journal has failed to store it.</summary>
+    SwallowedPersistFailure,
+
     /// <summary>The carts are in DistributedData, and a write is acknowledged before another node has it.</summary>
     LocalWrite,
 
@@ -43,4 +46,10 @@ public enum Mistake
 
     /// <summary>A snapshot is taken before the last event is applied.</summary>
     EarlySnapshot,
+
+    /// <summary>A snapshot holds the cart's own list, which keeps changing until the store has serialized it.</summary>
+    MutableSnapshot,
+
+    /// <summary>The shard comes from <c>string.GetHashCode()</c>, which differs between processes. A cart then runs twice.</summary>
+    UnstableShardId,
 }

@@ -64,7 +64,7 @@ internal static class BuildCopy
             if (isPackage && earlier is not null && Written(Path.Combine(earlier, name)) == Written(file))
                 File.Copy(Path.Combine(earlier, name), target);
             else
-                Rewrite(file, target);
+                Rewrite(file, target, isPackage);
         });
         InterceptionRewriter.RewriteAll(output, copy);
     }
@@ -79,11 +79,11 @@ internal static class BuildCopy
             && (header.EntryPointTokenOrRelativeVirtualAddress != 0 || !name.StartsWith("ActorDist.", StringComparison.Ordinal));
     }
 
-    private static void Rewrite(string file, string target)
+    private static void Rewrite(string file, string target, bool isPackage)
     {
         try
         {
-            var folder = Path.GetDirectoryName(StaticsRewriter.Rewrite(file, target));
+            var folder = Path.GetDirectoryName(StaticsRewriter.Rewrite(file, target, isPackage ? null : StringHashRewriter.Rewrite));
             while (Directory.Exists(folder) && Directory.GetFiles(folder, "*.??proj").Length == 0)
                 folder = Path.GetDirectoryName(folder);
             if (Directory.Exists(folder))

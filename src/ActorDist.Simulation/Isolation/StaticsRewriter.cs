@@ -14,8 +14,11 @@ internal static class StaticsRewriter
     public const string ModuleType = "<ModuleStatics>";
 
     /// <summary>Writes the copy and its symbols.</summary>
+    /// <param name="from">The assembly.</param>
+    /// <param name="to">The copy.</param>
+    /// <param name="alsoRewrite">Makes further changes before the copy is written.</param>
     /// <returns>The source file of its Main method, if the symbols name one.</returns>
-    public static string? Rewrite(string from, string to)
+    public static string? Rewrite(string from, string to, Action<ModuleDefinition>? alsoRewrite = null)
     {
         using var resolver = ModuleReader.ResolverFor(from);
         using var module = ModuleReader.Read(from, resolver);
@@ -31,6 +34,7 @@ internal static class StaticsRewriter
             AddInitializer(type, enter);
         }
 
+        alsoRewrite?.Invoke(module);
         module.Write(to, new WriterParameters { WriteSymbols = module.HasSymbols });
         return module.EntryPoint?.DeclaringType is { } program
             ? program.NestedTypes.Prepend(program).SelectMany(type => type.Methods)

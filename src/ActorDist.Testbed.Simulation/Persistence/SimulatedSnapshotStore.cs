@@ -20,7 +20,11 @@ internal sealed class SimulatedSnapshotStore : SnapshotStore
 
     protected override async Task SaveAsync(SnapshotMetadata metadata, object snapshot, CancellationToken cancellationToken)
     {
-        var (rows, saved) = (RowsOf(metadata.PersistenceId), new Row(metadata, StoredPayload.Of(snapshot, _system)));
+        // A real store may wait for a connection before it serializes, while the actor goes on. This wait outlasts the actor's next
+        // write, so a snapshot that shares the actor's mutable state gets an event that its sequence number does not cover.
+        await Task.Delay(_database.MaxLatency * (2 + Random.Shared.NextDouble()), CancellationToken.None);
+        var rows = RowsOf(metadata.PersistenceId);
+        var saved = new Row(metadata, StoredPayload.Of(snapshot, _system));
         await _database.RequestAsync(() =>
         {
             rows.RemoveAll(row => row.Metadata.SequenceNr == metadata.SequenceNr);

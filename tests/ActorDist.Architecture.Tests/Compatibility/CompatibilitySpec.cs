@@ -17,7 +17,10 @@ public sealed class CompatibilitySpec
 
     /// <summary>The simulator writes calls of these into the user's assemblies.</summary>
     private static readonly string[] CalledByGeneratedCode =
-        ["ActorDist.Simulation.Isolation.Statics", "ActorDist.Simulation.Isolation.Interception"];
+    [
+        "ActorDist.Simulation.Isolation.Statics", "ActorDist.Simulation.Isolation.Interception",
+        "ActorDist.Simulation.Isolation.StringHashes",
+    ];
 
     /// <summary>The snapshots count too, so that a package cannot disappear unnoticed.</summary>
     public static TheoryData<string> Assemblies =>

@@ -36,6 +36,22 @@ public sealed class ActorExercisesSpec : IDisposable
         Assert.Equal(1, run.ExitCode);
     }
 
+    [Fact]
+    public async Task The_diagram_of_the_quorum_shows_a_reply_before_any_other_replica_has_the_write()
+    {
+        var messages = (await _copy.SimulateAsync(Quorum)).Messages;
+
+        var reply = Assert.Single(messages, row => $"{row["text"]}".StartsWith("Found:", StringComparison.Ordinal));
+        var stores = messages.Where(row => $"{row["text"]}".StartsWith("Store:", StringComparison.Ordinal));
+        Assert.Single(stores, store => (double?)store["received"] < (double)reply["sent"]!);
+    }
+
+    [Theory]
+    [InlineData(VectorClock, @"(?s)PUT /values/(\d+) \((\d+)\).*Store:.*PUT /values/\1 \((?!\2).*Put:")]
+    [InlineData(Once, "(?s)AddServers:.*was killed.*AddServers:")]
+    public async Task The_diagram_shows_both_requests_that_make_the_flaw(string exercise, string pattern) =>
+        Assert.Matches(pattern, string.Join('\n', (await _copy.SimulateAsync(exercise)).Messages.Select(row => row["text"])));
+
     [Theory]
     [MemberData(nameof(Exercises))]
     public async Task The_solution_holds(string exercise) => (await RunAsync(exercise, "solved")).AssertHeld();

@@ -22,7 +22,7 @@ public sealed class CartMistakesSpec : IDisposable
     [Theory]
     [MemberData(nameof(Mistakes))]
     public async Task A_mistake_is_violated(string mistake) => (await _carts.SimulateAsync(".", "--env", $"Mistake={mistake}"))
-        .AssertViolated("(is lost|more than once|was stale|split brain)");
+        .AssertViolated("(is lost|more than once|was stale|split brain|cannot be reached)");
 
     [Fact]
     public async Task The_simulated_database_does_not_repair_a_journal_that_each_node_has_for_itself() =>
@@ -43,6 +43,40 @@ public sealed class CartMistakesSpec : IDisposable
         _carts.Edit("Cart.cs", "SnapshotInterval = 5", "SnapshotInterval = 100");
 
         (await _carts.SimulateAsync(".", "--env", "Mistake=EarlySnapshot")).AssertViolated("is lost");
+    }
+
+    [Fact]
+    public async Task A_wrong_snapshot_of_a_register_is_found_although_each_later_write_would_hide_it()
+    {
+        _carts.Edit("Cart.cs", "Tell(new CartContents([.. _items]))", "Tell(new CartContents([.. _items.TakeLast(1)]))");
+        _carts.Edit("actordist.json", "\"retry\": true", "\"model\": \"register\"");
+
+        (await _carts.SimulateAsync(".", "--env", "Mistake=EarlySnapshot")).AssertViolated("does not have the latest write");
+    }
+
+    [Fact]
+    public async Task The_hash_code_of_a_record_with_a_string_differs_between_nodes_too()
+    {
+        _carts.Edit("CartHosting.cs", "entityId.GetHashCode()", "new GetCart(entityId).GetHashCode()");
+
+        (await _carts.SimulateAsync(".", "--env", "Mistake=UnstableShardId")).AssertViolated("(is lost|was stale|cannot be reached)");
+    }
+
+    [Fact]
+    public async Task The_hash_code_of_a_number_is_the_same_on_all_nodes_and_hash_tables_still_work()
+    {
+        _carts.Edit("CartHosting.cs", "entityId.GetHashCode()", "((object)long.Parse(entityId)).GetHashCode()");
+        _carts.Edit("Cart.cs", "_items.Contains(add.Item)", "_items.Select(item => add with { Item = item }).ToHashSet().Contains(add)");
+
+        (await _carts.SimulateAsync(".", "--env", "Mistake=UnstableShardId", "--faults", "stop")).AssertHeld();
+    }
+
+    [Fact]
+    public async Task A_write_that_times_out_for_every_key_is_unknown()
+    {
+        _carts.Edit("Routes.cs", "await AskAsync(carts, new AddItem(cart, item));", "(object?)null; await Task.Delay(Timeout);");
+
+        Assert.Equal("unknown: The write fails on a healthy cluster.", (await _carts.SimulateAsync(".")).Verdict);
     }
 
     [Fact]

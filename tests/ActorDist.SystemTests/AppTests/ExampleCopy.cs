@@ -65,6 +65,9 @@ internal sealed record LabTestRun(int ExitCode, JsonNode Result, string Error)
 
     public string Story => string.Join('\n', Result["story"]!.AsArray().Select(step => step!["text"]));
 
+    /// <summary>The rows of the report's diagram, in the order in which they were sent.</summary>
+    public IReadOnlyList<JsonNode> Messages => [.. Result["messages"]!.AsArray().OfType<JsonNode>()];
+
     public string Details => string.Join('\n', Result["details"]!.AsArray());
 
     public void AssertHeld()

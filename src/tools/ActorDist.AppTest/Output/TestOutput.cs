@@ -55,7 +55,7 @@ internal sealed class TestOutput(RunRecord blank, RepeatCommand repeat, string f
             return [];
 
         var sent = result.Attempts.Min(attempt => attempt.From);
-        var diagram = new Mark(sent, MarkKind.Sequence, "The messages of that write", Detail: RequestTrace.BlindSpots);
+        var diagram = new Mark(sent, MarkKind.Sequence, "The messages behind this story", Detail: RequestTrace.BlindSpots);
         return [diagram with { Rows = result.Messages }];
     }
 

@@ -177,6 +177,7 @@ internal sealed class FaultInjector(
 
     private async Task<string?> BreakDatabaseAsync(PlannedFault fault, TimeSpan duration)
     {
+        var failures = await FailDatabaseRequestsAsync(duration / 2);
         var link = new Link(fault.Node, cluster.Dependencies[fault.Seed % cluster.Dependencies.Count]);
         await cluster.BreakAsync([new LinkFault(link, SlowRule)]);
         await load.BurstAsync(SmallBurst, Spacing);
@@ -185,7 +186,20 @@ internal sealed class FaultInjector(
 
         // It must outlast the driver's timeout, or every request would only be late.
         await HoldAsync(3 * duration);
-        return await HealAsync();
+        return await HealAsync() ?? failures;
+    }
+
+    /// <summary>Behind a cut link, an error comes after the client has given up. These come while it still waits for its answer.</summary>
+    private async Task<string?> FailDatabaseRequestsAsync(TimeSpan duration)
+    {
+        if (!cluster.TryFailDatabaseRequests())
+            return null;
+
+        log.Fault("the database began to fail some requests");
+        await HoldAsync(duration);
+        var evidence = await cluster.HealAsync();
+        log.Repair("the database worked again");
+        return evidence;
     }
 
     private async Task<bool> AnswersAsync(List<CheckedKey> keys, List<NodeSpec> nodes)

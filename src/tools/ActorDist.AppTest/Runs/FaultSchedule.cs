@@ -89,7 +89,7 @@ internal enum FaultKind
     /// <summary>One node reaches no other until they have removed it and taken over its work.</summary>
     Isolate,
 
-    /// <summary>One node's link to a dependency is slow, and then cut.</summary>
+    /// <summary>One node's link to a dependency is slow, and then cut. A simulated database first fails some requests.</summary>
     Database,
 
     /// <summary>All nodes are killed at once.</summary>

@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Faults.Links;
 using ActorDist.Harness.Processes;
+using ActorDist.Lab.AppChecks;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.AppTest.Runs;
@@ -20,6 +21,9 @@ internal interface IBreakableCluster
     /// <summary>The header that makes the nodes record the messages of a numbered request, or null if they do not.</summary>
     string? FollowHeader => null;
 
+    /// <summary>How many messages two attempts of a write have both delivered, or 0 if the nodes do not record them.</summary>
+    int RepeatedMessagesOf(IReadOnlyList<Attempt> attempts) => 0;
+
     /// <summary>It does nothing if the node has already ended. The same holds for a stop and a pause.</summary>
     Task KillAsync(string node);
 
@@ -32,6 +36,9 @@ internal interface IBreakableCluster
 
     /// <summary>Adds rules for links between nodes, or from a node to a dependency.</summary>
     Task BreakAsync(IReadOnlyList<LinkFault> links);
+
+    /// <summary>Makes the database fail some requests of every node until the next heal. False if the database is a real one.</summary>
+    bool TryFailDatabaseRequests() => false;
 
     /// <summary>Heals all links. Returns what their faults have dropped or delayed, or null if nothing.</summary>
     Task<string?> HealAsync();

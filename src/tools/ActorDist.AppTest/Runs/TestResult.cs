@@ -13,7 +13,7 @@ internal sealed record TestResult(Verdict Verdict, string Reason)
     /// <summary>The calls and faults that show the violation.</summary>
     public IReadOnlyList<RunEvent> Story { get; init; } = [];
 
-    /// <summary>Each time that the write in the story was sent.</summary>
+    /// <summary>Each time that a write in the story was sent.</summary>
     public IReadOnlyList<Attempt> Attempts { get; init; } = [];
 
     /// <summary>The messages that those attempts caused, and the faults among them. Only the simulator records them.</summary>

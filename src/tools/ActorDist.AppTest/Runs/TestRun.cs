@@ -59,12 +59,14 @@ internal sealed class TestRun : IDisposable
         }
         catch (TestEndedException e)
         {
-            result = new TestResult(e.Violation is null ? Verdict.Unknown : Verdict.Violated, e.Message)
+            // The write whose attempts did the most work twice is the likeliest to have been applied twice.
+            var violation = e.Violation?.Suspects.MaxBy(suspect => _cluster.RepeatedMessagesOf(suspect.Write!.Attempts)) ?? e.Violation;
+            result = new TestResult(violation is null ? Verdict.Unknown : Verdict.Violated, e.Message)
             {
-                Kind = e.Violation?.Kind,
-                Story = StoryOf(e.Violation),
+                Kind = violation?.Kind,
+                Story = StoryOf(violation),
                 Details = e.Details,
-                Attempts = e.Violation?.Write?.Attempts ?? [],
+                Attempts = [.. violation?.Write?.Attempts ?? [], .. violation?.OtherWrite?.Attempts ?? []],
             };
         }
 
@@ -88,7 +90,7 @@ internal sealed class TestRun : IDisposable
     private async Task<string> TestAsync()
     {
         if (await new RouteTrial(_client, _cancellation).RunAsync([.. _cluster.Spec.TrafficNodes()]) is { } failure)
-            throw await _doctor.ExplainAsync(failure.Reason, failure.Answer);
+            throw await ExplainAsync(failure);
 
         _log.Add("routes", $"the write and the read work through {string.Join(", ", _client.Nodes.Select(node => node.Name))}");
         var faults = PlanFaults();
@@ -109,6 +111,14 @@ internal sealed class TestRun : IDisposable
         if (_settings.Check.Retry && _client.Definition.HasIdentity)
             await ResendAsync();
         return Conclude(faults);
+    }
+
+    private async Task<TestEndedException> ExplainAsync(RouteFailure failure)
+    {
+        var diagnosis = await _doctor.ExplainAsync(failure.Reason, failure.Answer);
+        if (diagnosis.Violation is not null)
+            return diagnosis;
+        return await new SilentKeyCheck(_client).RunAsync(failure.Answer) ?? diagnosis;
     }
 
     private List<PlannedFault> PlanFaults()

@@ -1,6 +1,7 @@
 using ActorDist.AppTest.Runs;
 using ActorDist.Cluster.Faults.Links;
 using ActorDist.Harness.Processes;
+using ActorDist.Lab.AppChecks;
 using ActorDist.Lab.Following;
 using ActorDist.Simulation.Networking;
 using ActorDist.Testbed;
@@ -17,6 +18,7 @@ internal sealed class SimulatedAppCluster : IBreakableCluster
 {
     private const string Database = "the database";
     private const int MaxStarts = 4;
+    private const double DatabaseFailureRate = 0.3;
 
     private readonly SimulatedLauncher _launcher;
     private readonly TestedCluster _cluster;
@@ -66,6 +68,8 @@ internal sealed class SimulatedAppCluster : IBreakableCluster
         return cluster;
     }
 
+    public int RepeatedMessagesOf(IReadOnlyList<Attempt> attempts) => Traces.RepeatedMessagesOf(attempts);
+
     public Task KillAsync(string node) => _cluster.KillAsync(node);
 
     public async Task StopAsync(string node)
@@ -97,9 +101,16 @@ internal sealed class SimulatedAppCluster : IBreakableCluster
         }
     }
 
+    public bool TryFailDatabaseRequests()
+    {
+        _database.FailureRate = DatabaseFailureRate;
+        return true;
+    }
+
     public async Task<string?> HealAsync()
     {
         await _cluster.HealAsync();
+        _database.FailureRate = 0;
         _database.Disconnected.Clear();
         var affected = Affected - _affectedAtHeal;
         _affectedAtHeal = Affected;

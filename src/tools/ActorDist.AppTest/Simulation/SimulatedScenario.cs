@@ -2,6 +2,7 @@ using System.Text.Json;
 using ActorDist.AppTest.Runs;
 using ActorDist.Harness.Runs;
 using ActorDist.Harness.Verdicts;
+using ActorDist.Simulation.Isolation;
 
 namespace ActorDist.AppTest.Simulation;
 
@@ -10,13 +11,15 @@ internal static class SimulatedScenario
 {
     public static async Task RunAsync(SimulationRequest request)
     {
+        // The scenario reaches the application only through HTTP.
+        StringHashes.DifferByProcess = true;
         TestResult result;
         try
         {
             var cluster = await SimulatedAppCluster.StartAsync(request.Cluster);
             using var run = new TestRun(cluster, request.Settings, new Random(request.Settings.Seed), Report, CancellationToken.None);
             result = await run.RunAsync();
-            result = result with { Messages = cluster.Traces.DiagramOf(result.Attempts, result.Story) };
+            result = result with { Messages = cluster.Traces.DiagramOf(result) };
         }
         catch (TestEndedException e)
         {

@@ -115,7 +115,7 @@ internal sealed partial class CheckClient : IDisposable
         if (await _caller.SendAsync(node, Definition.Write, write.Placeholders, timeout ?? Timeout, numbering) is not { } answer)
             return null;
 
-        var attempt = new Attempt(node.Name, from, Now, answer.Status, IsAcknowledgement(answer)) { Serial = serial };
+        var attempt = new Attempt(node.Name, from, Now, answer.Status, IsAcknowledgement(answer)) { Serial = serial, Label = write.Label };
         write.Add(attempt);
         if (attempt.IsAcknowledged)
             Acknowledged?.Invoke(node.Name);

@@ -14,6 +14,9 @@ internal sealed partial class CheckDefinition
     /// <summary>Just past a snapshot interval of 100, which is common.</summary>
     public const int DefaultWritesPerKey = 115;
 
+    /// <summary>A later write would hide a snapshot that lacks the value, so a register ends on a usual snapshot interval.</summary>
+    public const int DefaultWritesPerRegister = 100;
+
     /// <exception cref="ClusterException">The plan lacks something, or no verdict could follow from it.</exception>
     public CheckDefinition(CheckPlan plan)
     {
@@ -45,7 +48,10 @@ internal sealed partial class CheckDefinition
     /// <summary>Whether the read selects an entity. Otherwise all writes go to the same one.</summary>
     public bool HasKeys => Mentions(Read, "key") || Mentions(Read, "guid");
 
-    public int WritesPerKey => Plan.WritesPerKey ?? DefaultWritesPerKey;
+    public int WritesPerKey => Plan.WritesPerKey ?? (Model is RegisterCheck ? DefaultWritesPerRegister : DefaultWritesPerKey);
+
+    /// <summary>The first key's writes before any fault. Unless it is a register, it keeps room for some under the first fault.</summary>
+    public int FirstWrites => Model is RegisterCheck ? WritesPerKey : WritesPerKey - CheckHistory.ShortKeyWrites;
 
     public bool HasValue => Mentions(Write, "value");
 

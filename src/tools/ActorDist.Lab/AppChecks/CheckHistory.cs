@@ -62,9 +62,10 @@ internal sealed class CheckHistory(CheckDefinition definition, Random random)
     }
 
     /// <summary>A key that no write of this run goes to, unless all go to the same one. Its write is never sent.</summary>
-    public CheckedKey Unwritten()
+    /// <param name="which">Selects one of many such keys, from 0.</param>
+    public CheckedKey Unwritten(int which = 0)
     {
-        var key = Create(index: 0, number: 0, _names.ValueOf(0));
+        var key = Create(index: -which, number: 0, _names.ValueOf(0));
         key.Writes.Enqueue(new CheckedWrite(_names.ValueOf(0), label: "", route: "", from: 0) { Placeholders = key.Placeholders });
         return key;
     }

@@ -46,4 +46,7 @@ internal sealed record Attempt(string Node, double From, double To, int? Status,
 {
     /// <summary>Unique among the attempts of a run.</summary>
     public long Serial { get; init; }
+
+    /// <summary>That of its write.</summary>
+    public string Label { get; init; } = "";
 }

@@ -70,9 +70,8 @@ internal sealed class RouteTrial(CheckClient client, CancellationToken cancellat
         if (client.Definition.HasKeyPerWrite || client.Definition.Model is SiblingCheck)
             return null;
 
-        // The key keeps room for some writes under the first fault.
         var deadline = client.Now + FillTime.TotalSeconds;
-        while (acknowledged.Count < client.Definition.WritesPerKey - CheckHistory.ShortKeyWrites && client.Now < deadline)
+        while (acknowledged.Count < client.Definition.FirstWrites && client.Now < deadline)
         {
             if (await WriteAsync(writer) is { } failure)
                 return failure;

@@ -14,6 +14,12 @@ internal sealed record Violation(ViolationKind Kind, string Sentence, IReadOnlyL
     /// <summary>The write that it is about, if one is known.</summary>
     public CheckedWrite? Write { get; init; }
 
+    /// <summary>Another write whose messages belong to the story, such as the one that has wrongly replaced it.</summary>
+    public CheckedWrite? OtherWrite { get; init; }
+
+    /// <summary>If no read tells which write is wrong, the same finding about each that could be. The likeliest comes first.</summary>
+    public IReadOnlyList<Violation> Suspects { get; init; } = [];
+
     /// <summary>The last time at which all was well, if that is after the first step. Earlier faults cannot be the cause.</summary>
     public double? WellAt { get; init; }
 }

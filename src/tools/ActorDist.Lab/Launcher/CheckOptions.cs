@@ -54,7 +54,7 @@ internal sealed class CheckOptions
     private readonly Option<int?> _writesPerKey = BoundedOption.Optional(
         "--writes-per-key",
         "The most writes that one key gets. The first key gets nearly all of them before any fault, to reach its snapshots. "
-            + $"Default: {CheckDefinition.DefaultWritesPerKey}.",
+            + $"Default: {CheckDefinition.DefaultWritesPerKey}, or {CheckDefinition.DefaultWritesPerRegister} for a register.",
         2,
         10_000);
 

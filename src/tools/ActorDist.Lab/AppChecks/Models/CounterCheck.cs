@@ -48,11 +48,14 @@ internal sealed class CounterCheck(bool isStrict) : ICheckModel
         if (total < sent.Sum(group => group.Sum(write => write.Value)))
             return new Violation(ViolationKind.Lost, $"An acknowledged write is lost, or one was applied again: {finding}", [step]);
 
-        var resent = key.Writes.Where(write => write.Attempts.Count > 1 && write.Value <= total - certain).MaxBy(write => write.From);
-        return new Violation(ViolationKind.Repeated, $"A write was applied more than once: {finding}", [.. StepsOf(resent), step])
-        {
-            Write = resent,
-        };
+        var excess = total - certain;
+        var repeated = new Violation(ViolationKind.Repeated, $"A write was applied more than once: {finding}", [step]);
+        var suspects = key.Writes.Where(write => write.Attempts.Count > 1 && write.Value <= excess && write.From <= read.To)
+            .OrderByDescending(write => write.Value == excess)
+            .ThenByDescending(write => write.From)
+            .Select(write => repeated with { Steps = [.. Story.Of(write), step], Write = write })
+            .ToList();
+        return suspects.FirstOrDefault(repeated) with { Suspects = suspects };
     }
 
     /// <summary>A total does not say which write is wrong, so the story shows the latest one that could be.</summary>

@@ -54,7 +54,8 @@ internal sealed class SiblingCheck : ICheckModel
                 kind, $"{finding}. {key.Route} returned {Show(read.Values)}.",
                 [.. steps, Story.Of(read, key.Route, $"with {Show(read.Values)}")])
             {
-                Write = writes.LastOrDefault(),
+                Write = writes.FirstOrDefault(write => culprits.Contains(write.Value)),
+                OtherWrite = writes.LastOrDefault(write => write.Value != culprits[0]),
             };
         }
 
