@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds the packages and tests them from a local feed in an empty directory: installs the tools, runs the demo and a
-# cluster with them, and compiles and runs examples/parts.
+# cluster with them, tests a new application with `lab test`, and compiles and runs examples/parts.
 #   try-packages.sh [FEED]      the folder for the packages (default: one that is removed at the end)
 #   try-packages.sh --from URL  packs a clone of this git URL, such as file:///srv/git/actordist.git, instead of the working tree.
 #                               The packages of the last such commit are kept in artifacts/packed, and reused
@@ -129,6 +129,9 @@ if [[ -x tools/lab ]]; then
   # The client's example asks a node.
   ACTORDIST_NODES=http://$(address http)
   export ACTORDIST_NODES
+
+  step "lab test"
+  "$sources/scripts/dev/try-lab-test.sh" "$work/tools/lab"
 fi
 
 # The examples build in one solution, so that they share a restore and a compiler.
