@@ -62,6 +62,18 @@ public sealed class PlaygroundSpec : IAsyncLifetime
         }
     }
 
+    [Theory]
+    [InlineData("", "\"A\" is on 1 of 3 disks")]
+    [InlineData("write.n3", "are concurrent, because no writer saw another's value. They become siblings")]
+    [InlineData("write.n3,deliver.2", "They are kept as siblings")]
+    public async Task The_summary_names_a_conflict_as_soon_as_two_writes_are_concurrent(string moves, string expected)
+    {
+        var summary = (await GetAsync("quorum", moves)).Summary;
+
+        Assert.Contains(expected, summary, StringComparison.Ordinal);
+        Assert.Equal(moves.Length > 0, summary.StartsWith("Conflict: ", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task A_second_chosen_value_is_explained_as_a_later_write()
     {

@@ -12,7 +12,6 @@ internal static class DemonstrationChecks
     {
         await Browser.ViewAsync(page, "data");
         await SendAsync(page, "PUT", "registers/savings", "7");
-        await WaitUntilListedAsync(page, "savings");
         await CheckBothStoresAsync(page);
         await CheckAccountsAsync(page);
         await CheckTracesAsync(page);
@@ -25,40 +24,22 @@ internal static class DemonstrationChecks
 
     private static async Task CheckBothStoresAsync(IPage page)
     {
-        await page.ClickAsync("#work-details summary");
-        await page.FillAsync("#work-key", "savings");
-        await PressAsync("read", "the key does not exist");
-        await page.SelectOptionAsync("#work-do", "increment");
-        await page.DblClickAsync("#work-submit", new() { Delay = 200 });
-        await page.SelectOptionAsync("#work-do", "write");
-        await page.FillAsync("#work-value", "");
-        await page.ClickAsync("#work-submit");
-        await PressAsync("read", "n1: 1 (");
-        await page.SelectOptionAsync("#work-do", "write");
-        await page.FillAsync("#work-value", "abc");
-        await PressAsync("write", "done");
-        await PressAsync("increment", "rejected");
-        await PressAsync("read", "abc");
-
-        async Task PressAsync(string operation, string answer)
-        {
-            await page.SelectOptionAsync("#work-do", operation);
-            await page.ClickAsync("#work-submit");
-            var answers = page.Locator("[id^=answer-][data-outcome]");
-            await Assertions.Expect(answers).ToContainTextAsync([answer, answer], new() { Timeout = 60_000 });
-        }
+        await page.ClickAsync("#stores-read");
+        await page.Locator("#lesson-caption:has-text('both stores found no value')").WaitForAsync();
+        await page.DblClickAsync("#stores-write", new() { Delay = 200 });
+        await page.Locator("#lesson-caption:has-text('both stores accepted'):has-text('needs a partition')").WaitForAsync();
+        await page.Locator("#lesson-buttons:not(:has([aria-busy]))").WaitForAsync();
+        Assert.Equal("red", await SendAsync(page, "GET", $"registers/{Prefix}color"));
     }
 
     private static async Task CheckAccountsAsync(IPage page)
     {
-        await page.ClickAsync("#accounts-details summary");
-        await page.GetByText("Move 10 to savings").ClickAsync();
-        await page.Locator("#accounts-result:has-text('Nothing moved')").WaitForAsync();
-        await page.GetByText("Open with 100 each").ClickAsync();
-        await page.Locator("#accounts-state:has-text('savings 100')").WaitForAsync();
-        await WaitUntilListedAsync(page, $"{Prefix}checking");
-        await page.GetByText("Move 10 to savings").DblClickAsync(new() { Delay = 200 });
-        await page.Locator("#accounts:not(:has([aria-disabled]))").WaitForAsync();
+        await page.ClickAsync("#lesson-tabs :text-is('A transfer')");
+        await page.Locator("#balance-savings:has-text('not open')").WaitForAsync();
+        await Assertions.Expect(page.Locator("#transfer-move")).ToBeDisabledAsync();
+        await page.ClickAsync("#transfer-open");
+        await page.DblClickAsync("#transfer-move", new() { Delay = 200 });
+        await page.Locator("#lesson-caption:has-text('press Retry')").WaitForAsync();
         Assert.Equal("110", await SendAsync(page, "GET", $"registers/{Prefix}savings"));
         await Browser.PictureAsync(page, "demonstrations");
     }
@@ -106,9 +87,6 @@ internal static class DemonstrationChecks
     }
 
     /// <summary>Sends a request with the page's token.</summary>
-    /// <summary>A new row in the list of keys moves the buttons below it, so a slow click would miss.</summary>
-    private static Task WaitUntilListedAsync(IPage page, string key) => page.Locator($"#keys:has-text('{key}')").WaitForAsync();
-
     private static Task<string> SendAsync(IPage page, string method, string route, string? body = null) => page.EvaluateAsync<string>(
         "async ([method, route, body]) => (await (await import('/access.js')).request(`/v1/${route}`, { method, body })).text()",
         new[] { method, route, body });

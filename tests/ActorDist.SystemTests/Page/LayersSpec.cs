@@ -168,6 +168,7 @@ public sealed class LayersSpec : IAsyncDisposable
         await _page.ClickAsync("#key-resolve");
         await CompareObjectAsync("n1", "both", siblings: 1);
 
+        await CheckUnseenMergeIsSavedAsync();
         await ChooseAsync("lww-register");
         await ShowsAsync("#lost-write b:has-text('“first” (n1 at')");
 
@@ -175,6 +176,15 @@ public sealed class LayersSpec : IAsyncDisposable
         foreach (var node in Home.Nodes)
             await CompareSetAsync(node.Name, $"{Markup}, milk", "{n1:1, n3:1}");
     }
+
+    /// <summary>The set has not been on the screen since before the heal.</summary>
+    private Task CheckUnseenMergeIsSavedAsync() => Eventually.HoldsAsync(
+        async () =>
+        {
+            var download = await _page.RunAndWaitForDownloadAsync(() => _page.ClickAsync("#save"));
+            return (await File.ReadAllTextAsync(await download.PathAsync(), Cancellation)).Contains("tea, milk}", StringComparison.Ordinal);
+        },
+        "the saved run has the merged set");
 
     private async Task StepThroughJoinAsync()
     {
@@ -184,7 +194,7 @@ public sealed class LayersSpec : IAsyncDisposable
         await CompareViewsAsync(isConverged: true);
         Assert.Equal(["n1", "n2", "n3"], await AttributesAsync(".card:has(.replica)", "node"));
 
-        await _page.Locator("#gossip button:has-text('n4 is Joining')").First.ClickAsync();
+        await _page.ClickAsync("#last-join:has-text('n4')");
         var informed = _page.Locator(".card:has(.replica) [data-member=n4]");
         Assert.Equal(1, await informed.CountAsync());
         for (var step = 0; step < 100 && await informed.CountAsync() < 3; step++)

@@ -9,7 +9,7 @@ namespace ActorDist.SystemTests.Page;
 
 /// <summary>The page that <c>cluster.sh up</c> serves, compared with the processes and with the nodes' own shard lists.</summary>
 [FullTier]
-public sealed class LocalDashboardSpec : IAsyncDisposable
+public sealed partial class LocalDashboardSpec : IAsyncDisposable
 {
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-dashboard-").FullName;
     private IPage _page = null!;

@@ -122,6 +122,9 @@ public sealed partial class OffScriptSpec : IAsyncDisposable
         await ShowsAsync(page, "#caption:has-text('n2 is cut off'):has-text('will rejoin by itself'):has-text('press Heal')");
         await ShowsAsync(page, ".card[data-node=n2][data-state=awaiting-majority]");
         await Browser.PictureAsync(page, "story-partition");
+        await page.ClickAsync("#layers :text-is('Membership')");
+        await ShowsAsync(page, "#outsiders:has-text('n2')");
+        await page.ClickAsync("#layers :text-is('Shards')");
         await page.ClickAsync("#fault-heal");
         await ShowsAsync(page, ".card[data-node=n2][data-state=up]");
         await ShowsAsync(page, "#story-remove.next");
@@ -135,6 +138,8 @@ public sealed partial class OffScriptSpec : IAsyncDisposable
         await using var browser = await Browser.StartAsync();
         await _user.TypeAsync(Presenter.Up("3"));
         var page = await OpenAsync(browser);
+        await FollowSuggestionsAsync(page);
+        var ownGroups = await DesiredSizesAsync();
         var other = await OpenAsync(browser);
         var random = new Random(WalkSeed);
         var caption = await AgreedCaptionAsync(page, other);
@@ -152,6 +157,9 @@ public sealed partial class OffScriptSpec : IAsyncDisposable
             caption = await AgreedCaptionAsync(page, other);
             Assert.InRange(_user.Home.Running.Count, 2, 3);
         }
+
+        Assert.True(await _user.PressAsync("repair"));
+        Assert.Subset((await DesiredSizesAsync()).ToHashSet(StringComparer.Ordinal), ownGroups.ToHashSet(StringComparer.Ordinal));
     }
 
     private static Task ShowsAsync(IPage page, string selector) =>

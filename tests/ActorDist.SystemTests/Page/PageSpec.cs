@@ -42,6 +42,7 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
         await Cluster.ShardHomesWithAsync([.. Cluster.Nodes], Cancellation);
 
         var page = await browser.OpenAsync(own.Spec.Http);
+        page.Dialog += async (_, dialog) => await dialog.AcceptAsync();
         await Browser.ShowsAsync(page, "every node is up", "() => document.querySelectorAll('#nodes tr[data-state=up]').length === 5");
         await Browser.ShowsAsync(page, "every shard has an owner", $"() => {Owned} === {Shards} && {Unowned} === 0");
         await page.ClickAsync("#layers :text-is('Membership')");
@@ -59,7 +60,7 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
         await page.FillAsync("#contains", "request-answered");
         await page.ClickAsync("#timeline tr[data-kind=request-answered] button");
         await Browser.ShowsAsync(page, "the way of a request is drawn", "() => document.querySelectorAll('#spacetime circle').length >= 4");
-        await Browser.ViewAsync(page, "data");
+        await ViewKeysAsync(page);
         await LookUpRegisterAsync(page, own);
         await LookUpSiblingsAsync(page, own);
         await Browser.ViewAsync(page, "autoscaling");
@@ -163,6 +164,12 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
     private static Task<int> CellsOfAsync(IPage page, NodeProcess node) =>
         page.EvaluateAsync<int>("name => document.querySelectorAll(`[data-region=request] [data-owner=\"${name}\"]`).length", node.Name);
 
+    private static async Task ViewKeysAsync(IPage page)
+    {
+        await Browser.ViewAsync(page, "data");
+        await page.ClickAsync("#lesson-tabs :text-is('All keys')");
+    }
+
     private static async Task LookUpRegisterAsync(IPage page, NodeProcess node)
     {
         using var client = new HttpClient { BaseAddress = node.Spec.Http };
@@ -200,14 +207,15 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
             """), Cancellation);
         made.EnsureSuccessStatusCode();
         await Browser.ShowsAsync(page, "the group is shown", "() => [...document.querySelectorAll('#groups tbody tr')].some(row => row.textContent.includes('3 (min 3, max 9)'))");
-        await page.Locator("#groups tbody button").First.ClickAsync();
-        await Browser.ShowsAsync(page, "the group is converged on demand",
-            "() => document.getElementById('group-result').textContent.includes('was requested')");
+        await page.ClickAsync("#groups tr:has(td:text-is('acme')) a");
+        await page.Locator("#group-desired:text-is('3')").WaitForAsync();
+        await page.ClickAsync("#group-add");
+        await page.Locator("#group-steps :text('raised the desired size from 3 to 5')").WaitForAsync();
+        Assert.Equal(5, (await node.Client.GroupAsync("acme/web", Cancellation))!.State.DesiredCapacity);
     }
 
     private static async Task KillByButtonAsync(IPage page, NodeProcess victim)
     {
-        page.Dialog += async (_, dialog) => await dialog.AcceptAsync();
         await page.SelectOptionAsync("#fault-node", victim.Name);
         await page.ClickAsync("#fault-kill");
         await Eventually.HoldsAsync(() => victim.State == NodeState.Ended, $"{victim.Name} is killed by the button");
@@ -223,7 +231,7 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
             put.EnsureSuccessStatusCode();
         }
 
-        await Browser.ViewAsync(page, "data");
+        await ViewKeysAsync(page);
         await Browser.ShowsAsync(page, "hints are shown", "() => Number(document.getElementById('hints').dataset.hints) > 0");
         await Browser.ViewAsync(page, "events");
         await page.FillAsync("#contains", "hint-stored");

@@ -64,7 +64,8 @@ public sealed class PageTokenSpec : IAsyncDisposable
         Assert.Contains("Set ACTORDIST_TOKEN", $"{status}", StringComparison.Ordinal);
         var dashboard = new ClusterHome(_home.Folder).Dashboard!.Http;
         using var stranger = new HttpClient { BaseAddress = dashboard };
-        foreach (var route in (string[])["lab/history", "lab/servers", "cluster/overview", "v1/registers", "stage/nodes/n1/http/metrics"])
+        string[] routes = ["lab/history", "lab/servers", "lab/cloud", "cluster/overview", "v1/registers", "stage/nodes/n1/http/metrics"];
+        foreach (var route in routes)
         {
             using var reply = await stranger.GetAsync(route, TestContext.Current.CancellationToken);
             Assert.True(reply.StatusCode == HttpStatusCode.Unauthorized, $"{route}: {reply.StatusCode}");

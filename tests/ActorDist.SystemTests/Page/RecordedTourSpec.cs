@@ -14,6 +14,29 @@ public sealed class RecordedTourSpec : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
+    public async Task The_first_step_tells_the_story_of_the_four_buttons_slowly_enough_to_read()
+    {
+        const double SlowestReadingMsPerCharacter = 50;
+        await using var browser = await Browser.StartAsync();
+        var page = await browser.OpenAsync(new Uri("about:blank"));
+        await page.Clock.InstallAsync();
+        await page.Clock.PauseAtAsync(DateTime.UtcNow.AddHours(1));
+        await page.GotoAsync($"{new Uri(Path.Combine(Script.Root, "docs/tour.html"))}");
+
+        var seen = new List<string>();
+        for (var second = 0; second < 120 && await page.Locator("#tour-verdict[data-verdict]").CountAsync() == 0; second++)
+        {
+            seen.Add(await page.InnerTextAsync(".caption"));
+            await page.Clock.RunForAsync(1000);
+        }
+
+        var captions = seen.Where(text => text.Length > 0).CountBy(text => text, StringComparer.Ordinal).ToList();
+        Assert.Matches("6 servers.* 4 servers.* is killed.* same ID.* 4 servers.* new ID.* 2 servers", string.Join(' ', seen.Append(
+            await page.InnerTextAsync(".caption"))));
+        Assert.All(captions.SkipLast(1), each => Assert.True((each.Value + 1) * 1000 >= each.Key.Length * SlowestReadingMsPerCharacter, each.Key));
+    }
+
+    [Fact]
     public async Task On_a_phone_every_step_shows_its_caption_and_buttons_and_the_last_says_how_to_run_the_cluster()
     {
         await using var browser = await Browser.StartAsync();

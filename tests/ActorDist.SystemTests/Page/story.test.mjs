@@ -129,3 +129,15 @@ test('steps that differ only by node share a line, and the two sides of a partit
   const lines = mergeSteps(steps).map(step => step.text);
   assert.deepEqual(lines, ['n4, n5 are unreachable for n1, n2', 'n1 is unreachable for n4']);
 });
+
+test('after a move, the caption names the owner that the next button would kill', () => {
+  const { fact, next } = caption([removal(10, 'a', 'executed')], [12, 12], { owners: { 7: 'n3' } });
+  assert.match(fact, /^n2 executed a, .* n3 now owns a$/);
+  assert.equal(next, 'Kill its owner');
+});
+
+test('the rounds of one rebalance are one step, and a move back is another', () => {
+  const round = (at, from, to) => ({ at, kind: 'moved', text: `1 shard from ${from} to ${to}`, moves: [{ shard: `${at}`, from, to }] });
+  const steps = mergeSteps([round(0, 'n1', 'n3'), round(10_000, 'n2', 'n3'), round(20_000, 'n3', 'n1')]);
+  assert.deepEqual(steps.map(({ text }) => text), ['2 shards from n1, n2 to n3', '1 shard from n3 to n1']);
+});

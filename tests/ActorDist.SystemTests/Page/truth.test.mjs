@@ -8,7 +8,9 @@ const { chooseEpisode, drawPhiCurves } = await load('phicurve.js');
 const { oncePerPress } = await load('press.js');
 const { describeProblems } = await load('problems.js');
 const { countRunning, describeReplicas } = await load('replicacount.js');
-const { describeAnswer, stores } = await load('storeoperations.js');
+const { drawAgreement } = await load('keycards.js');
+const { latestJoin } = await load('membership.js');
+const { describeUserAction } = await load('useractions.js');
 
 test('replicas that have not reported are not counted as down', () => {
   const replicas = ['n1', 'n2', 'n3'];
@@ -47,39 +49,25 @@ test("the doctor's findings are dropped if the summary changes and the doctor do
   assert.equal(doctor.findings, null);
 });
 
-/** A store that answers every read with `read`, and records the other requests. */
-function storeWith(read) {
-  const writes = [];
-  const ask = async (method, path, body) => {
-    if (method === 'GET') return read;
-    writes.push({ path, body });
-    return { outcome: 'ok', text: '' };
-  };
-  return { ask, writes };
-}
-
-test('adding 1 to a value that is no whole number is rejected and writes nothing', async () => {
-  for (const text of ['abc', '', '1.5', '0x10', ' ']) {
-    const { ask, writes } = storeWith({ outcome: 'ok', text });
-    assert.deepEqual([(await stores.quorum.increment(ask, 'k')).outcome, writes], ['refused', []], text);
-  }
-  for (const [read, sum] of [[{ isMissing: true }, '1'], [{ text: '-1' }, '0'], [{ text: '9007199254740992' }, '9007199254740993']]) {
-    const { ask, writes } = storeWith({ outcome: 'ok', ...read });
-    await stores.quorum.increment(ask, 'k');
-    assert.equal(writes[0].body, sum);
-  }
+test('copies on nodes that are no longer members are not said to merge', () => {
+  const copyOf = text => ({ isStale: false, value: { values: [{ text, hash: text }], clock: [] } });
+  const copies = new Map([['n4', copyOf('{bread}')], ['n5', copyOf('{}')]]);
+  const detailOf = state => drawAgreement(copies, 'aw-set', ['n4', 'n5'], { n4: state, n5: state }).children[1];
+  assert.match(detailOf('up'), /^They merge by themselves/);
+  assert.match(detailOf('awaiting-majority'), /^n4, n5 are no longer members, so they merge nothing/);
 });
 
-test('a read tells a missing key from an empty value', () => {
-  assert.equal(describeAnswer('n1', 'read', { outcome: 'ok', isMissing: true }), 'n1: the key does not exist');
-  assert.equal(describeAnswer('n1', 'read', { outcome: 'ok', text: '' }), 'n1: the value is empty');
+test('the rewind to a join goes to the first view of the latest one', () => {
+  const changes = [[0, 'n2', 'n4'], [500, 'n3', 'n5'], [60_000, 'n3', 'n4'], [60_400, 'n1', 'n4'], [61_000, 'n1', undefined]]
+    .map(([at, node, joining]) => ({ at, node, joining }));
+  assert.equal(latestJoin(changes).at, 60_000);
+  assert.equal(latestJoin([]), undefined);
 });
 
-test('every operation of the demonstration writes to a key of its own', async () => {
-  const { ask, writes } = storeWith({ outcome: 'ok', text: '1' });
-  for (const operation of Object.values(stores).flatMap(Object.values)) await operation(ask, '../savings', '2', '1');
-  assert.equal(writes.length, 6);
-  for (const { path } of writes) assert.match(path, /^(registers|quorum\/lww)\/dashboard-demo\.\.\.%2Fsavings([/?]|$)/);
+test('the write of an internal register is not an action of a user', () => {
+  const write = subject => describeUserAction({ kind: 'register-chosen', node: 'n1', subject, detail: 'version 2' });
+  assert.equal(write('register/color'), 'a majority stored the write: version 2');
+  assert.equal(write('autoscale-group/default/0b6e'), undefined);
 });
 
 test('a button acts once for a double click, a press while it is busy, or an incomplete form', async () => {

@@ -25,7 +25,8 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
     /// <summary>What must stay on screen: the fault, and the step's idea.</summary>
     private static readonly Dictionary<string, string[]> LastFrames = new(StringComparer.Ordinal)
     {
-        ["remove-two"] = [".card:has-text('owner of ID 42')", ".sequence:has-text('executes: 8'):has-text('already done: 8') .trouble"],
+        ["remove-two"] =
+            [".card[data-state=dead]", ".sequence:has-text('executes: 4'):has-text('already done: 4'):has-text('executes: 2')"],
         ["gossip"] = [".card:has-text('n3: Up'):has-text('converged')"],
         ["reorder"] = [".edge[data-look=healed]", ".card:has-text('X, then Y')", ".card:has-text('Y, then X')"],
         ["lww-loss"] = [".card:not([data-state=up]):has-text('stamped')", ".sequence:has-text('\"final\" at')"],
@@ -52,11 +53,12 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
     [Fact]
     public async Task Should_show_that_a_stale_fencing_token_is_rejected()
     {
-        var page = await stage.OpenAsync("data");
+        var page = await stage.OpenAsync("data/lock");
         await Browser.ShowsAsync(page, "the cluster is healthy", "() => document.getElementById('story').textContent.includes('3 of 3 replicas are available. Available')");
         await FenceAsync(page);
+        await page.ClickAsync("#lesson-tabs :text-is('All keys')");
         await page.ClickAsync("#key-kinds :text-is('Locks')");
-        await InspectAsync(page, "dashboard-demo.stage", "holders");
+        await InspectAsync(page, "dashboard-demo.file", "holders");
     }
 
     [Theory]
@@ -199,6 +201,20 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
     }
 
     [Fact]
+    public async Task Should_name_a_conflict_and_keep_every_label_beside_the_arrows()
+    {
+        var page = await stage.OpenAsync("playground/quorum/write.n3,deliver.2,deliver.4,deliver.1,deliver.3");
+
+        await page.Locator("#playground-summary:has-text('concurrent'):has-text('siblings')").WaitForAsync();
+        Assert.True(await page.EvaluateAsync<bool>("""
+            () => {
+              const boxes = selector => [...document.querySelectorAll(`#playground .sequence ${selector}`)].map(part => part.getBoundingClientRect());
+              return Math.max(...boxes('.message path').map(box => box.right)) < Math.min(...boxes('text:has(title)').map(box => box.left));
+            }
+            """));
+    }
+
+    [Fact]
     public async Task Should_let_a_student_choose_quorums_that_miss_a_write()
     {
         var page = await stage.OpenAsync("playground/quorum");
@@ -214,7 +230,7 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
     [Fact]
     public async Task Should_browse_registers_and_crdts()
     {
-        var page = await stage.OpenAsync("data");
+        var page = await stage.OpenAsync("data/keys");
         using var client = new HttpClient { BaseAddress = stage.Address };
         for (var i = 0; i <= 50; i++)
             (await client.PutAsync($"v1/registers/shelf%2F{i:00}", new StringContent($"<b>{i}</b>"), Cancellation)).EnsureSuccessStatusCode();
@@ -279,13 +295,10 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
         await Browser.ShowsAsync(page, "n3 is said to refuse", "() => document.getElementById('story').textContent.includes('Seen from n3: 1 of 3 replicas are available. Unavailable: registers')");
         Assert.Equal(2, await page.Locator("#ring .edge[data-look=cut]").CountAsync());
         await Browser.ViewAsync(page, "data");
-        await page.ClickAsync("#work-details summary");
         await Browser.ShowsAsync(page, "both stores answer", "() => ['registers', 'quorum'].every(store => document.getElementById(`count-${store}`).textContent.includes('answered'))");
-        await page.SelectOptionAsync("#work-node", "n3");
-        await page.SelectOptionAsync("#work-do", "write");
-        await page.ClickAsync("#work-submit");
-        await Browser.ShowsAsync(page, "the register does not take the write", "() => ['refused', 'unknown'].includes(document.getElementById('answer-registers').dataset.outcome)");
-        await Browser.ShowsAsync(page, "the quorum store takes it", "() => document.getElementById('answer-quorum').dataset.outcome === 'ok'");
+        await page.ClickAsync("#stores-write-far");
+        await page.Locator("#answer-register:is([data-look=bad], [data-look=warn])").WaitForAsync();
+        await page.Locator("#answer-quorum[data-look=good]").WaitForAsync();
         await Browser.PictureAsync(page, "stage-isolated");
         await Browser.ViewAsync(page, "cluster");
         await page.ClickAsync("#fault-heal");
@@ -298,19 +311,10 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
     /// <summary>A lock holder that was paused writes with its stale fencing token, and is rejected.</summary>
     private static async Task FenceAsync(IPage page)
     {
-        await page.ClickAsync("#lock-details summary");
-        var (ada, bob) = (page.Locator("#lock fieldset").First, page.Locator("#lock fieldset").Last);
-        await ada.GetByText("Take the lock").ClickAsync();
-        await Browser.ShowsAsync(page, "Ada holds the lock", "() => document.getElementById('lock-state').textContent.includes('Ada holds')");
-        await bob.GetByText("Take the lock").ClickAsync();
-        await Browser.ShowsAsync(page, "Bob waits", "() => document.getElementById('lock-state').textContent.includes('Bob waits')");
-        await ada.GetByLabel("stalled").CheckAsync();
-        await Browser.ShowsAsync(page, "Bob holds the lock", "() => document.getElementById('lock-state').textContent.includes('Bob holds')");
-        await bob.GetByText("Write").ClickAsync();
-        await Browser.ShowsAsync(page, "Bob writes", "() => document.getElementById('lock-state').textContent.includes(\"'Bob' was written\")");
-        await ada.GetByText("Write").ClickAsync();
-        await Browser.ShowsAsync(page, "Ada is refused", "() => document.querySelector('#lock fieldset').textContent.includes('stale')");
-        await page.ClickAsync("#lock-details summary");
+        foreach (var button in (string[])["ada-locks", "stall", "bob-locks", "bob-writes", "ada-writes"])
+            await page.ClickAsync($"#lock-{button}");
+        await page.Locator("#lesson-steps :text('rejects Ada’s write with token 1')").WaitForAsync();
+        await page.Locator("#lock-file:has-text('written by Bob')").WaitForAsync();
     }
 
     private static async Task RunExperimentAsync(IPage page, string name)

@@ -12,7 +12,7 @@ import { NodePoller, Observations } from './observations.js';
  */
 /** @typedef {ReportedSilence & { id: string, observer: string, threshold: number }} Silence On the page's clock. */
 /** @typedef {Heartbeat & { observer: string, threshold: number }} Suspicion */
-/** @typedef {{ at: number, node: string, text: string }} ViewChange */
+/** @typedef {{ at: number, node: string, text: string, joining?: string }} ViewChange `joining` is a node that is new in the view. */
 
 const calmInterval = 700;
 /** After the acceptable heartbeat pause, phi reaches its threshold in about half a second. */
@@ -52,7 +52,7 @@ export class GossipRecord {
     const pairs = [...this.views.spans].flatMap(([node, spans]) =>
       spans.slice(1).map(({ at, value }, i) => ({ at, node, before: spans[i].value, after: value })));
     return pairs.filter(({ at }) => at >= since).sort((a, b) => a.at - b.at).slice(-count)
-      .map(({ at, node, before, after }) => ({ at, node, text: describeChange(before, after) }));
+      .map(({ at, node, before, after }) => ({ at, node, text: describeChange(before, after), joining: newcomerOf(before, after) }));
   }
 
   /** @param {string} node */
@@ -93,6 +93,13 @@ function suspicionOf(observer, heartbeat, threshold) {
   const phi = Math.min(Math.floor(heartbeat.phi * 10) / 10, threshold);
   const isLate = heartbeat.isLate || phi >= 1;
   return { observer, node: heartbeat.node, threshold, phi, isLate, silentMs: isLate && phi < threshold ? heartbeat.silentMs : 0 };
+}
+
+/** @param {View} before @param {View} after */
+function newcomerOf(before, after) {
+  const isJoining = (/** @type {GossipMember} */ member) => member.status === 'Joining';
+  const known = before.members.filter(isJoining).map(({ node }) => node);
+  return after.members.find(member => isJoining(member) && !known.includes(member.node))?.node;
 }
 
 /** @param {View} before @param {View} after */

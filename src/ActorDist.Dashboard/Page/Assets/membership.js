@@ -6,6 +6,7 @@ import { drawPhi, worstSuspicion } from './phi.js';
 import { drawPhiCurves } from './phicurve.js';
 import { h } from './render.js';
 import { clockOf } from './rewind.js';
+import { isOutside } from './ring.js';
 
 // The Membership layer. Each card shows the members as that node knows them.
 
@@ -15,6 +16,8 @@ import { clockOf } from './rewind.js';
 
 const mostTiles = 12;
 const listedChanges = 200;
+/** Views that are further apart belong to different joins of the same node. */
+const longestJoinMs = 10_000;
 /** These states are sampled from the node's own status, which its view gives to the millisecond. */
 const ownStates = ['starting', 'joining', 'weaklyup', 'up', 'leaving', 'exiting'];
 /** The members have the colours of the shards. @type {Record<string, string>} */
@@ -46,20 +49,37 @@ export function drawMembership(record, states, { time, start, selected, show }) 
     ];
     return { name, state: stateOf(name, states[name] ?? 'starting', view), content };
   });
+  const join = latestJoin(changes);
   const ownSuspicions = suspicions.filter(({ observer }) => observer === selected);
   return {
     cards,
     legend: h('p', { class: 'legend' },
       Object.entries(legend).map(([look, words]) => h('span', {}, h('i', { class: look }), words)),
       h('span', {}, '✓ has seen this gossip')),
-    caption: drawVerdicts(fresh),
+    caption: [...drawVerdicts(fresh), drawOutsiders(states)],
     panel: [
       drawPhiCurves(record.silences, time, selected),
       drawMatrix(selected, views.get(selected), ownSuspicions),
       h('h2', { id: 'gossip-heading' }, 'Gossip, node by node'),
+      join && h('button', { id: 'last-join', type: 'button', onclick: () => show(join.at, join.node) },
+        `Rewind to the join of ${join.joining}`),
       h('ol', { id: 'gossip', class: 'steps', tabindex: 0, 'aria-labelledby': 'gossip-heading' }, drawChanges(changes, time, show)),
     ],
   };
+}
+
+/** The first view that had the latest joining node. @param {import('./gossip.js').ViewChange[]} changes */
+export function latestJoin(changes) {
+  const joins = changes.filter(change => change.joining !== undefined);
+  const last = joins.at(-1);
+  return last && joins.find(({ joining, at }) => joining === last.joining && last.at - at < longestJoinMs);
+}
+
+/** @param {Record<string, string>} states */
+function drawOutsiders(states) {
+  const names = Object.keys(states).filter(name => isOutside(states[name])).sort(byName);
+  return names.length > 0 && h('p', { id: 'outsiders' }, h('b', { class: 'unknown' }, `Outside the cluster: ${names.join(', ')}. `),
+    'Such a node runs but is not a member, so it does not gossip. It joins once it reaches a majority.');
 }
 
 /** @param {string} name @param {string} sampled @param {SeenView} [view] */

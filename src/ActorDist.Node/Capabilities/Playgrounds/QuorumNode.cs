@@ -2,6 +2,7 @@ using System.Text;
 using ActorDist.Cluster.Quorum;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Objects;
 using ActorDist.Core.Quorum.Placing;
 using ActorDist.Core.Quorum.Storing;
 
@@ -68,10 +69,33 @@ internal sealed class QuorumNode(Member self, int r, int w) : PlaygroundNode(sel
         return outputs;
     }
 
-    public override string Summarize(IReadOnlyList<PlaygroundNode> all) => string.Join(' ', all.Cast<QuorumNode>()
-        .SelectMany(node => node._disk.Record?.Object.Siblings ?? []).CountBy(sibling => QuorumText.Describe([sibling]), StringComparer.Ordinal)
-        .Select(each => $"{each.Key} is on {each.Value} of 3 disks, so "
-            + (each.Value + r > 3 ? $"every read of {r} meets it." : $"a read of {r} can miss it.")));
+    public override string Summarize(IReadOnlyList<PlaygroundNode> all)
+    {
+        var copies = all.Cast<QuorumNode>().Select(node => node._disk.Record?.Object).OfType<VersionedObject>().ToList();
+        if (DescribeConflict(copies) is { } conflict)
+            return conflict;
+
+        var reach = copies.SelectMany(copy => copy.Siblings)
+            .CountBy(sibling => QuorumText.Describe([sibling]), StringComparer.Ordinal)
+            .Select(each => $"{each.Key} is on {each.Value} of 3 disks, so "
+                + (each.Value + r > 3 ? $"every read of {r} meets it." : $"a read of {r} can miss it."));
+        return string.Join(' ', reach);
+    }
+
+    /// <summary>Writes conflict if both would survive a merge of all disks, even before any one disk has both.</summary>
+    private static string? DescribeConflict(List<VersionedObject> copies)
+    {
+        if (copies.Count == 0)
+            return null;
+        var merged = copies.Aggregate((left, right) => left.Merge(right));
+        if (merged.SiblingCount < 2)
+            return null;
+
+        var fate = copies.Exists(copy => copy.SiblingCount > 1)
+            ? "They are kept as siblings until a client reads them and writes again."
+            : "They become siblings when they meet on a disk.";
+        return $"Conflict: {QuorumText.Describe(merged.Siblings)} are concurrent, because no writer saw another's value. {fate}";
+    }
 
     /// <summary>An in-memory store for one key. It keeps no hints, because every node is a primary of that key.</summary>
     private sealed class OneObject : IQuorumStore

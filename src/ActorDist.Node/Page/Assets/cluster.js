@@ -42,6 +42,8 @@ export class ClusterView {
     find('#save').onclick = () => this.#save();
     addEventListener('hashchange', () => document.body.dataset.shows === 'cluster' && this.draw());
     whileShown(['cluster'], 100, async () => this.#pollLayer());
+    // The user may be in a terminal or another view when the copies of a key merge.
+    setInterval(() => this.#layers.key.pollEarlier(this.#running), 250);
   }
 
   draw() {

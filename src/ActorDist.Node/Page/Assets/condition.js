@@ -12,7 +12,7 @@ import { isAbsent, isOutside } from './ring.js';
 const nodesThat = ({ states }, test) => Object.keys(states).filter(name => test(states[name])).sort(byName);
 
 /** @param {string} state */
-const isRunning = state => !isAbsent(state) && state !== 'paused';
+export const isRunning = state => !isAbsent(state) && state !== 'paused';
 
 /** @param {string[]} nodes */
 const subjectOf = nodes => `${nodes.join(', ')} ${nodes.length === 1 ? 'is' : 'are'}`;
@@ -106,7 +106,7 @@ function describeStates({ states }, nodes) {
 }
 
 /** The living nodes with no link to the side that has a majority. @param {Frame} frame @param {string[]} replicas */
-function cutOffNodes(frame, replicas) {
+export function cutOffNodes(frame, replicas) {
   const living = nodesThat(frame, state => !isAbsent(state));
   const majority = islandsOf(living, (a, b) => frame.links[`${a}>${b}`] === 'cut')
     .find(island => island.filter(name => replicas.includes(name)).length * 2 > replicas.length);

@@ -27,20 +27,23 @@ export class Connection {
   #model;
   #feed;
   #tell;
+  #pinned;
 
   /**
    * @param model what is known of the cluster
    * @param feed the stream: `path` where it goes on, `attach(source)` to read it, and where it may be refused for good, `refusal(base)`,
    * which gives the reason
    * @param tell called with a state (connecting, here, elsewhere, lost) and a sentence when the connection changes
+   * @param pinned the address of the only node to use, or '' to start with the page's own and fail over
    */
-  constructor(model, feed, tell) {
+  constructor(model, feed, tell, pinned = '') {
+    this.base = this.#pinned = pinned;
     this.#model = model;
     this.#feed = feed;
     this.#tell = tell;
   }
 
-  get isElsewhere() { return this.base !== ''; }
+  get isElsewhere() { return this.base !== this.#pinned; }
 
   get isLost() { return this.#failing; }
 
@@ -120,7 +123,7 @@ export class Connection {
     for (let timeout = firstProbeTimeout; ; timeout = Math.min(2 * timeout, lastProbeTimeout)) {
       const base = await this.#findNode(timeout);
       if (base !== null) {
-        this.base = isOwn(base) ? '' : base;
+        this.base = isOwn(base) ? this.#pinned : base;
         this.reopen();
         this.#failing = false;
         return;
@@ -133,7 +136,8 @@ export class Connection {
   async #findNode(timeout) {
     if (await answers(this.base, timeout)) return this.base;
     // The lab is the only way to its nodes.
-    const doors = this.#model.processes ? [] : [...this.#doors].filter(([name]) => name !== this.node).map(([, base]) => base);
+    const doors = this.#model.processes || this.#pinned ? []
+      : [...this.#doors].filter(([name]) => name !== this.node).map(([, base]) => base);
     const others = this.isElsewhere ? [...doors, ''] : doors;
     return await Promise.any(others.map(async base => (await answers(base, timeout) ? base : Promise.reject(base)))).catch(() => null);
   }

@@ -14,8 +14,20 @@ const retryInterval = 1000;
 const postTimeout = 20_000;
 
 const name = new URLSearchParams(location.search).get('name') ?? '';
+// The lab passes this path on to one node, so that two editors can be on different sides of a partition.
+const through = new URLSearchParams(location.search).get('through') ?? '';
+const pinned = /^\w[\w-]*$/.test(through) ? `${location.origin}/stage/nodes/${through}/http` : '';
 document.body.classList.toggle('framed', window.top !== window);
+// A framed editor has no button for the theme.
+if (window.top !== window) followTheme();
 if (name) open(); else ask();
+
+function followTheme() {
+  const root = parent.document.documentElement;
+  const copy = () => { document.documentElement.dataset.theme = root.dataset.theme ?? ''; };
+  new MutationObserver(copy).observe(root, { attributeFilter: ['data-theme'] });
+  copy();
+}
 
 function ask() {
   setText(byId('connection'), 'Which document?');
@@ -64,7 +76,7 @@ function open() {
     setText(status, sentence);
     if (state === 'lost' || state === 'connecting') isListening = false;
     show();
-  });
+  }, pinned);
   let isListening = false;
   let isDeleted = false;
   let present = [];

@@ -11,6 +11,21 @@ import { whileShown } from './views.js';
 
 const errorShownMs = 20_000;
 
+/** @param {boolean} isLab @param {string[]} side @param {string[]} alive @returns {Call} */
+export function partitionCall(isLab, side, alive) {
+  if (isLab) return ['POST', `/lab/partition?nodes=${side.join()}`];
+  return ['POST', '/v1/faults', { shape: 'partition', a: side, b: alive.filter(name => !side.includes(name)) }];
+}
+
+/** @param {boolean} isLab @returns {Call} */
+export const healCall = isLab => ['DELETE', isLab ? '/lab/partition' : '/v1/faults'];
+
+/**
+ * A node's own dashboard may belong to a cluster that is in use, so it asks first.
+ * @param {import('./model.js').Model} model @param {string} action
+ */
+export const isConfirmed = ({ processes, features }, action) => processes || features.includes('stage') || confirm(`${action}. Continue?`);
+
 export class Faults {
   /** The node that the buttons act on. */
   selected = '';
@@ -33,7 +48,7 @@ export class Faults {
     // A click right after a choice must act on that choice.
     find('#actions').addEventListener('change', () => this.draw());
     // If a poll fails, the last known faults stay in the drawing.
-    whileShown(['cluster'], 1000, async () => this.#hasFaults && await connection.get('/v1/faults').then(reply => reply.json())
+    whileShown(['cluster', 'data'], 1000, async () => this.#hasFaults && await connection.get('/v1/faults').then(reply => reply.json())
       .then(({ nodes }) => nodes && source.model.takeFaults(nodes), () => {}));
   }
 
@@ -97,9 +112,8 @@ export class Faults {
     const peers = [...alive.filter(name => name !== node), ...this.#source.code?.app?.dependencies ?? []];
     if (!peers.includes(this.#peer)) this.#peer = peers[0] ?? '';
     /** @type {(id: string, label: string, side: string[]) => import('./render.js').Child} */
-    const partition = (id, label, side) => this.#button(id, label, `Cutting off ${side.join(', ')}`,
-      isLab ? ['POST', `/lab/partition?nodes=${side.join()}`]
-        : ['POST', '/v1/faults', { shape: 'partition', a: side, b: alive.filter(name => !side.includes(name)) }], alive.length > 1);
+    const partition = (id, label, side) =>
+      this.#button(id, label, `Cutting off ${side.join(', ')}`, partitionCall(isLab, side, alive), alive.length > 1);
     /** @type {(shape: string, label: string, doing: string, delay?: string) => import('./render.js').Child} */
     const link = (shape, label, doing, delay) => this.#button(shape, label, `${doing} the link from ${node} to ${this.#peer}`,
       ['POST', '/v1/faults', { shape, from: node, to: this.#peer, oneWay: this.#isOneWay, delay }], peers.length > 0);
@@ -107,7 +121,7 @@ export class Faults {
     const clock = (id, label, skew) => this.#button(id, label, `Setting the clock of ${node}`, ['PUT', '/v1/faults/clock', { node, skew }]);
     return [
       partition('partition', 'Partition', minority),
-      this.#button('heal', 'Heal', 'Healing all links', ['DELETE', isLab ? '/lab/partition' : '/v1/faults']),
+      this.#button('heal', 'Heal', 'Healing all links', healCall(isLab)),
       h('details', { id: 'more-faults' }, h('summary', {}, 'More'), h('div', {},
         h('p', {}, partition('isolate', `Isolate ${node}`, [node]),
           clock('late', 'Clock −5 s', '-5s'), clock('right', 'Reset clock', '0s')),
@@ -126,8 +140,7 @@ export class Faults {
 
   /** @param {string} id @param {string} doing @param {Call} call */
   async #send(id, doing, [method, path, body]) {
-    const { processes, features } = this.#source.model;
-    if (!processes && !features.includes('stage') && !confirm(`${doing}. Continue?`)) return;
+    if (!isConfirmed(this.#source.model, doing)) return;
     this.#pending.set(id, doing);
     this.#error = '';
     document.querySelector('#more-faults')?.removeAttribute('open');

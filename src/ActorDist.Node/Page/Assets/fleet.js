@@ -26,7 +26,7 @@ export function drawFleet(frames, time) {
   if (!frame) return [];
   const { name, servers, hasRealServers, problem } = frame;
   const deleted = recentlyDeleted(frames, frame).map(({ id }) => ({ id, status: 'DELETED' }));
-  const tiles = [...deleted.slice(-mostDeleted), ...servers.slice(0, mostDrawn)].sort((a, b) => byName(a.id, b.id));
+  const tiles = [...deleted.slice(-mostDeleted), ...servers];
   const source = hasRealServers ? 'real processes, read from the cloud' : 'read from the simulated cloud';
   const note = problem ?? (tiles.length === 0 && `“Remove two” first fills the group web to ${firstSize} servers.`);
   return [
@@ -35,10 +35,18 @@ export function drawFleet(frames, time) {
         ` server${servers.length === 1 ? '' : 's'} in ${shorten(name, 24)}`),
       deleted.length > 0 && h('b', { id: 'deleted-count' }, `${deleted.length} deleted`),
       h('span', { class: 'quiet' }, source)),
-    h('ul', { class: tiles.length > 10 ? 'servers many' : 'servers' },
-      tiles.length > 0 ? tiles.map(drawServer) : Array.from({ length: firstSize }, drawVacancy)),
-    servers.length > mostDrawn && h('p', { class: 'quiet' }, `${servers.length - mostDrawn} more are not drawn.`),
+    ...drawServers(tiles, tiles.length === 0 ? firstSize : 0),
     note && h('p', { class: problem ? 'unknown' : 'quiet first-hint' }, note),
+  ];
+}
+
+/** @param {Server[]} servers @param {number} missing the number of empty places to draw after them */
+export function drawServers(servers, missing) {
+  const drawn = servers.slice(0, mostDrawn).sort((a, b) => byName(a.id, b.id)).map(drawServer);
+  const vacancies = Array.from({ length: Math.max(0, Math.min(missing, mostDrawn - drawn.length)) }, drawVacancy);
+  return [
+    h('ul', { class: drawn.length + vacancies.length > 10 ? 'servers many' : 'servers' }, drawn, vacancies),
+    servers.length > mostDrawn && h('p', { class: 'quiet' }, `${servers.length - mostDrawn} more are not drawn.`),
   ];
 }
 

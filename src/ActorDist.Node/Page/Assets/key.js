@@ -10,10 +10,16 @@ import { baseOf } from './story.js';
 // The Key layer: one CRDT, quorum object or register on every node. The URL names it, as in `#key/aw-set/basket`.
 
 /** @typedef {import('./keycards.js').Copy} Copy */
-/** @typedef {{ type: string, name: string, typedName: string, keepers: string[], copies: Observations<Copy>, form: KeyForm }} WatchedKey */
+/**
+ * @typedef {{ type: string, name: string, typedName: string, keepers: string[], copies: Observations<Copy>, form: KeyForm,
+ *   poller: NodePoller, shownAt: number }} WatchedKey
+ */
 
 const pollInterval = 600;
-const keptKeys = 10;
+/** A key that is no longer shown is still sampled, so that rewinding and a saved run have its later changes. */
+const backgroundInterval = 1500;
+const sampledKeys = 10;
+const keptKeys = 200;
 /** @type {Record<string, string>} */
 const exampleNames = { 'aw-set': 'basket', quorum: 'cart/alice', register: 'color' };
 
@@ -25,7 +31,6 @@ export class KeyLayer {
   #keys = new Map();
   /** @type {{ name: string, acts: string[], description: string, family: string }[]} */
   #crdtTypes = [];
-  #poller = new NodePoller();
   #model;
   #connection;
   #onAction;
@@ -58,13 +63,26 @@ export class KeyLayer {
     const known = this.#keys.get(fragment);
     if (known) return known;
     /** @type {WatchedKey} */
-    const key = { type, name, typedName: name, keepers: [], copies: new Observations(), form: new KeyForm(type, name, this.#onAction) };
+    const key = {
+      type, name, typedName: name, keepers: [], copies: new Observations(), form: new KeyForm(type, name, this.#onAction),
+      poller: new NodePoller(), shownAt: 0,
+    };
     this.#keys = new Map([...this.#keys].slice(1 - keptKeys)).set(fragment, key);
     return key;
   }
 
   /** Call it often while the layer is visible. @param {string[]} nodes */
-  poll(nodes) { this.#poller.poll(nodes, pollInterval, node => this.#ask(node, this.#key)); }
+  poll(nodes) {
+    const key = this.#key;
+    key.shownAt = performance.now();
+    key.poller.poll(nodes, pollInterval, node => this.#ask(node, key));
+  }
+
+  /** Call it often, whatever is visible. @param {string[]} nodes */
+  pollEarlier(nodes) {
+    const latest = [...this.#keys.values()].sort((a, b) => b.shownAt - a.shownAt).slice(0, sampledKeys);
+    for (const key of latest) key.poller.poll(nodes, backgroundInterval, node => this.#ask(node, key));
+  }
 
   /**
    * @param {Record<string, string>} states
@@ -93,7 +111,7 @@ export class KeyLayer {
       cards: drawCopies(copies, states, time, key.type),
       legend: h('p', { class: 'legend' }, h('span', {}, 'Each card shows that node’s own copy. Equal copies share a colour.')),
       caption: [
-        drawAgreement(copies, key.type, key.keepers),
+        drawAgreement(copies, key.type, key.keepers, states),
         drawLostWrites(key.copies, key.type, time),
         silent.length > 0 && h('p', { class: 'quiet' }, `No current report from ${silent.join(', ')}.`),
       ],

@@ -3,6 +3,7 @@ import { byName } from './model.js';
 import { drawBadge } from './moment.js';
 import { h } from './render.js';
 import { clockOf } from './rewind.js';
+import { isOutside } from './ring.js';
 
 // Draws each node's own copy of a key. As in the tour, nodes with the same copy share a tint.
 
@@ -38,8 +39,11 @@ export function drawCopies(copies, states, time, type) {
   });
 }
 
-/** @param {Map<string, SeenCopy>} copies @param {string} type @param {string[]} keepers the nodes that should have a copy */
-export function drawAgreement(copies, type, keepers) {
+/**
+ * @param {Map<string, SeenCopy>} copies @param {string} type @param {string[]} keepers the nodes that should have a copy
+ * @param {Record<string, string>} states
+ */
+export function drawAgreement(copies, type, keepers, states) {
   const fresh = [...copies].filter(([, copy]) => !copy.isStale);
   /** @type {(look: string, headline: string, detail?: string) => import('./render.js').Child} */
   const line = (look, headline, detail) => h('p', { id: 'agreement' }, h('b', { class: look }, `${headline}. `), detail);
@@ -53,12 +57,20 @@ export function drawAgreement(copies, type, keepers) {
     .map(([name]) => name);
   const sides = [...groups, lacking.sort(byName)].filter(names => names.length > 0).map(names => names.join(', '));
   if (sides.length > 1) {
-    const remedy = remedies[type] ?? 'They merge by themselves between members that can reach each other.';
+    const remedy = remedies[type] ?? describeMerge(states);
     return line('unknown', `The copies differ: ${sides.join(' ≠ ')}`, remedy);
   }
   const hasSiblings = fresh.some(([, copy]) => copy.value.values.length > 1);
   const advice = 'It has siblings: values whose writers did not see each other. Enter a merged value and press Resolve.';
   return line('held', `The same copy is on ${sides[0]}`, hasSiblings ? advice : '');
+}
+
+/** CRDTs spread between members, so a working link is not enough. @param {Record<string, string>} states */
+function describeMerge(states) {
+  const outside = Object.keys(states).filter(name => isOutside(states[name])).sort(byName);
+  if (outside.length === 0) return 'They merge by themselves between members that can reach each other.';
+  if (outside.length === 1) return `${outside[0]} is no longer a member, so it merges nothing until it rejoins.`;
+  return `${outside.join(', ')} are no longer members, so they merge nothing, even with each other, until they rejoin.`;
 }
 
 /**

@@ -1,12 +1,11 @@
-import { startAccounts } from './accounts.js';
 import { leaveNodeViews } from './application.js';
+import { BackgroundClients } from './background.js';
 import { ClusterView } from './cluster.js';
 import { Connection } from './connection.js';
-import { demoPrefix } from './demokeys.js';
-import { byId, element, setText } from './dom.js';
+import { byId, setText } from './dom.js';
 import { EventFeed } from './eventfeed.js';
-import { startGroups } from './groups.js';
-import { startLock } from './lock.js';
+import { AutoscalingView } from './groups.js';
+import { DataView } from './lessons.js';
 import { startProjector, startTheme } from './look.js';
 import { Model } from './model.js';
 import { drawNodes } from './nodes.js';
@@ -17,7 +16,6 @@ import { startKeyBrowser } from './registers.js';
 import { startServers } from './servers.js';
 import { Source } from './source.js';
 import { SpaceTime } from './spacetime.js';
-import { Stores } from './stores.js';
 import { startHealth } from './story.js';
 import { Timeline } from './timeline.js';
 import { startTour } from './tour.js';
@@ -48,20 +46,16 @@ const timeline = new Timeline(model, subject => {
 });
 startKeyBrowser(connection);
 startHints(connection);
-startGroups(connection);
 startTrace();
 startPlayground(connection);
 const source = new Source(model, connection);
 const clusterView = new ClusterView(source, connection);
-const stores = new Stores(model, connection);
+const dataView = new DataView(source, connection);
+const autoscalingView = new AutoscalingView(source, connection);
+const background = new BackgroundClients(model);
 startServers(source);
 startProjector(sessionStorage);
 startTheme(localStorage);
-byId('lock-details').addEventListener('toggle', startLock, { once: true });
-byId('accounts-details').addEventListener('toggle', startAccounts, { once: true });
-byId('writers-details').addEventListener('toggle', () => byId('two-writers').replaceChildren(
-  ...['One', 'Other'].map(title => element('iframe', { title: `${title} writer`, src: `document?name=${demoPrefix}stage` }))),
-{ once: true });
 connection.start();
 startHealth(model, connection);
 
@@ -77,7 +71,7 @@ setInterval(() => {
   setText(byId('outage'), source.problem);
   if (isDirected && document.body.dataset.shows === 'tour') return;
   const now = performance.now();
-  if (byId('work-form').checkVisibility()) stores.draw();
+  background.draw();
   if (now - drawnAt < drawInterval) return;
   drawnAt = now;
   if (model.version !== drawnVersion) {
@@ -94,7 +88,7 @@ setInterval(() => {
     spaceTime.draw();
   }
   leaveNodeViews(source);
-  if (document.body.dataset.shows === 'cluster') clusterView.draw();
+  ({ cluster: clusterView, data: dataView, autoscaling: autoscalingView })[document.body.dataset.shows]?.draw();
 }, lookInterval);
 
 function offerTour() {
@@ -108,5 +102,5 @@ function offerTour() {
   byId('experiments-link').hidden = false;
   byId('experiments-link').before(document.querySelector("footer a[href='#tour']"));
   if (!location.hash) location.replace('#tour');
-  startTour(model, stores);
+  startTour(model, background);
 }

@@ -8,6 +8,8 @@ const speeds = [0.1, 0.25, 0.5, 1, 2, 4];
 const scrubSteps = 1000;
 /** Requests take milliseconds, so playback rests this long after each reply to let people read it. */
 const restMs = 1100;
+/** The time to read one character of a caption, at about 200 words a minute. */
+const readingMs = 55;
 const frameMs = matchMedia('(prefers-reduced-motion: reduce)').matches ? 250 : 33;
 
 /** Plays a recording, which may still be growing. The tour, reports and the exported tour all use it. */
@@ -24,6 +26,10 @@ export class Player {
   #violation;
   /** Shown while there is no evidence. */
   placeholder = '';
+  /** Whether playback waits until each caption can have been read. A speaker sets the pace of a live run. */
+  waitsForReader = false;
+  /** @type {{ text: string, shownAt: number }} */
+  #caption = { text: '', shownAt: 0 };
   /** Called when the last moment of a finished recording is on screen. */
   onEnd = () => {};
 
@@ -83,9 +89,18 @@ export class Player {
 
   get #pace() { return this.#speed * (this.#recording.latest('pace', this.#time)?.value ?? 1); }
 
+  /** The time that playback must not pass yet, because the next caption would replace one that is still being read. */
+  get #readingLimit() {
+    const { text, shownAt } = this.#caption;
+    const isRead = performance.now() - shownAt >= text.length * readingMs / this.#speed;
+    if (!this.waitsForReader) return Infinity;
+    const next = this.#recording.all('caption').find(mark => mark.at > this.#time)?.at ?? Infinity;
+    return isRead ? next : Math.max(this.#time, next - 0.001);
+  }
+
   /** @param {number} seconds */
   #advance(seconds) {
-    const to = this.#time + seconds * this.#pace;
+    const to = Math.min(this.#time + seconds * this.#pace, this.#readingLimit);
     const [listed, drawn, pace] = ['reply', 'sequence', 'pace'].map(kind => this.#recording.all(kind).find(mark => mark.at > this.#time)?.at ?? Infinity);
     const reply = Math.min(listed, drawn);
     if (reply <= Math.min(to, pace)) this.#restUntil = performance.now() + restMs / this.#speed;
@@ -105,12 +120,14 @@ export class Player {
     const detail = this.#violation ? drawViolation(this.#violation) : this.#selected && drawNodeView(recording, time, this.#selected);
     const evidence = detail ? [detail, h('button', { type: 'button', onclick: () => select('') }, 'Back to the evidence')] : drawEvidence(recording, time);
     const undrawn = recording.faultsAt(time).filter(fault => !fault.shape).map(fault => `Fault: ${fault.what}`);
+    const text = recording.latest('caption', time)?.subject ?? '';
+    if (text !== this.#caption.text) this.#caption = { text, shownAt: performance.now() };
     this.#root.dataset.time = String(time);
     render(this.#root, [
       recording.nodes.length > 0 && h('div', { class: 'picture' }, drawPicture(recording, time, this.#selected, select)),
       h('div', { class: 'evidence', role: 'region', 'aria-label': 'Evidence', tabindex: 0 },
         evidence.some(Boolean) ? evidence : h('p', { class: 'placeholder' }, this.placeholder)),
-      h('p', { class: 'caption', role: 'status' }, undrawn.join('. ') || recording.latest('caption', time)?.subject),
+      h('p', { class: 'caption', role: 'status' }, undrawn.join('. ') || text),
       this.#transport(),
     ]);
     if (hasEnded) this.onEnd();

@@ -107,6 +107,7 @@ function draw({ summary, nodes, inFlight, history, rows }, tasks, moves, go) {
       history.length > 0 && h('h3', {}, 'Go back to before a move'),
       h('ol', { id: 'moves' }, history.map((text, index) =>
         h('li', {}, h('button', { type: 'button', class: 'link', onclick: () => go(moves.slice(0, index)) }, text))))),
-    h('section', { class: 'diagram', tabindex: 0, 'aria-label': 'Sequence diagram' }, drawSequence(rows, 620, nodes.map(node => node.name))),
+    h('section', { class: 'diagram', tabindex: 0, 'aria-label': 'Sequence diagram' },
+      drawSequence(rows, 620, nodes.map(node => node.name), true)),
   ];
 }

@@ -4,6 +4,7 @@ import { whileShown } from './views.js';
 /** Lists the writes that nodes keep for unreachable primaries. @param {import('./connection.js').Connection} connection */
 export function startHints(connection) {
   whileShown(['data'], 3000, async () => {
+    if (location.hash !== '#data/keys') return;
     const place = find('#hints');
     try {
       /** @type {{ nodes: { node: string, hints: Record<string, number> }[] }} */

@@ -55,7 +55,7 @@ export function startKeyBrowser(connection) {
     event.preventDefault();
     if (page.kind === kinds[0] && prefix.value) show(registerKey(prefix.value));
   };
-  whileShown(['data'], 3000, () => Promise.all([list(page), selected && show(selected)]));
+  whileShown(['data'], 3000, async () => location.hash === '#data/keys' && Promise.all([list(page), selected && show(selected)]));
 
   /** @type {Read} */
   async function read(path) {

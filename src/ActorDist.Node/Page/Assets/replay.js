@@ -40,7 +40,7 @@ class SavedKeys {
     return {
       cards: drawCopies(copies, states, time, key.type),
       legend,
-      caption: [drawAgreement(copies, key.type, key.keepers), drawLostWrites(key.copies, key.type, time)],
+      caption: [drawAgreement(copies, key.type, key.keepers, states), drawLostWrites(key.copies, key.type, time)],
       panel: [
         h('label', {}, h('b', {}, 'Key '), h('select', { id: 'saved-key', value: this.#index, onchange }, options)),
         drawWholeCopy(selected, copies.get(selected), time, key.type),

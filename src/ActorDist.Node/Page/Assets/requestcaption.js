@@ -88,7 +88,9 @@ function narrateAnswer(attempt, attempts, removals, owner) {
   const isOwner = !bypassedOwner && owner === ranOn;
   const deed = isOwner ? `${ranOn} owns ${id} and executed it` : `${subject} executed ${id}`;
   const total = deleted > 0 ? `, and the cloud deleted ${serversOf(deleted)}${describeCauses(removals)}` : '';
-  return { fact: deed + total, next: 'Kill its owner' };
+  const hasMoved = !bypassedOwner && owner !== undefined && owner !== ranOn;
+  const move = hasMoved ? `. Its shard has moved, so ${owner} now owns ${id}` : '';
+  return { fact: deed + total + move, next: 'Kill its owner' };
 }
 
 /**

@@ -26,20 +26,44 @@ export function drawRoute(layout, shards, attempt, { shardNode, number }) {
   const reached = attempt.bypassedOwner ? undefined : tile;
   const stops = [client, (isForwarded || !reached) && receiver, reached].filter(stop => typeof stop === 'object');
 
-  const origin = client ?? receiver;
+  // An arrow ends at the edge of a card, because it would strike through the numbers of the shards on its way.
   const drawHop = reached ? drawArrow : drawBypass;
-  const firstEnd = reached && !isForwarded ? edgeOf(reached, reached.size, reached.size, origin)
-    : edgeOf(receiver, layout.width, layout.height, origin);
+  const edgeOfCard = (/** @type {Point} */ card, /** @type {Point} */ other) => edgeOf(card, layout.width, layout.height, other);
+  const firstEnd = edgeOfCard(receiver, client ?? receiver);
+  const owner = isForwarded ? layout.places.get(tile.node ?? '') : undefined;
   const path = stops.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${x.toFixed(0)} ${y.toFixed(0)}`).join('');
   const facts = { 'data-via': attempt.via, 'data-to-shard': reached && attempt.shard, 'data-result': attempt.outcome };
   return [h('g', { id: 'route', class: `flight${number % 2}`, ...facts },
     client && drawArrow(edgeOf(client, clientWidth, clientHeight, firstEnd), firstEnd),
-    isForwarded && drawHop(edgeOf(receiver, layout.width, layout.height, tile), edgeOf(tile, tile.size, tile.size, receiver)),
+    owner && drawHop(edgeOfCard(receiver, owner), edgeOfCard(owner, receiver)),
     h('circle', { class: 'parcel', r: 11, style: `offset-path: path('${path}')` }),
-    client && h('g', { class: 'client', transform: `translate(${client.x} ${client.y})` },
-      h('rect', { x: -clientWidth / 2, y: -clientHeight / 2, width: clientWidth, height: clientHeight, rx: 14 }),
-      h('text', { class: 'id', y: -4 }, shorten(attempt.id, 15)),
-      h('text', { y: 16 }, shorten(describeChange(attempt), 17))))];
+    client && drawClient(client, attempt.id, describeChange(attempt)))];
+}
+
+/** @typedef {{ name: string, text: string, node: string, isSilent?: boolean }} Client */
+
+/**
+ * One or two clients in the middle of the ring, each with an arrow to its node.
+ * @param {import('./ring.js').Layout} layout @param {Client[]} clients
+ */
+export function drawClients(layout, clients) {
+  if (layout.places.size > mostInRing) return [];
+  const middle = middleOf(layout);
+  return [h('g', { class: 'clients' }, clients.map(({ name, text, node, isSilent }, i) => {
+    const place = { x: middle.x, y: middle.y + (i - (clients.length - 1) / 2) * (clientHeight + 14) };
+    const card = layout.places.get(node);
+    return h('g', { class: isSilent && 'silent', 'data-via': node },
+      card && drawArrow(edgeOf(place, clientWidth, clientHeight, card), edgeOf(card, layout.width, layout.height, place)),
+      drawClient(place, name, text));
+  }))];
+}
+
+/** @param {Point} centre @param {string} name @param {string} text */
+function drawClient({ x, y }, name, text) {
+  return h('g', { class: 'client', transform: `translate(${x} ${y})` },
+    h('rect', { x: -clientWidth / 2, y: -clientHeight / 2, width: clientWidth, height: clientHeight, rx: 14 }),
+    h('text', { class: 'id', y: -4 }, shorten(name, 15)),
+    h('text', { y: 16 }, shorten(text, 17)));
 }
 
 /** @param {import('./ring.js').Layout} layout */

@@ -1,5 +1,5 @@
 import { request } from './access.js';
-import { isRepeatedClick } from './press.js';
+import { drawGuideButton } from './guide.js';
 import { find, h, render } from './render.js';
 import { buttonsOf, errorOf, seenOf } from './storybuttons.js';
 
@@ -31,15 +31,10 @@ export class ScalingButtons {
     if (!run.isLab) return;
     if (!this.isSending) this.#sent = undefined;
     const seen = seenOf(run);
-    const buttons = buttonsOf(run, isLive).map(({ name, label, isEnabled, isRunning }, i) => {
-      const isBusy = isRunning || name === this.#sent?.name;
-      // Not `disabled`, which would drop the keyboard focus between two presses.
-      return h('button', {
-        id: `story-${name}`, type: 'button', class: (isBusy || label === next) && 'next',
-        'aria-disabled': String(!isEnabled || this.isSending), 'aria-busy': isBusy && 'true',
-        onclick: (/** @type {MouseEvent} */ event) => isEnabled && !this.isSending && !isRepeatedClick(event) && this.#press(name, seen),
-      }, h('i', { 'aria-hidden': 'true' }, String(i + 1)), label);
-    });
+    const buttons = buttonsOf(run, isLive).map(({ name, label, isEnabled, isRunning }, i) => drawGuideButton({
+      id: `story-${name}`, label, number: i + 1, isEnabled: isEnabled && !this.isSending, isBusy: isRunning || name === this.#sent?.name,
+      press: () => this.#press(name, seen),
+    }, next));
     const onchange = (/** @type {Event} */ event) => { this.#killsEarly = /** @type {HTMLInputElement} */ (event.target).checked; };
     const title = 'Remove two then slows the owner’s links, and kills it after the group has changed but before it answers';
     render(find('#scaling'), [

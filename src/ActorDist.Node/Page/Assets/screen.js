@@ -5,6 +5,7 @@ import { attemptsAt, stepsOfAttempts } from './attempts.js';
 import { drawAudit } from './audit.js';
 import { drawBanner } from './banner.js';
 import { drawFleet } from './fleet.js';
+import { drawCaption } from './guide.js';
 import { LayerTabs, shorten, showNewest } from './layers.js';
 import { drawMembership } from './membership.js';
 import { drawMoment, replicaIcon } from './moment.js';
@@ -66,8 +67,7 @@ export class Screen {
     find('#screen').dataset.layer = layer;
     const isCountKnown = !scene.outage || !this.#rewind.isLive;
     render(find('#layers'), [this.tabs.draw(), drawReplicaCount(run.replicasAt(time), isCountKnown ? moment.states : {})]);
-    const caption = [fact, suggested ? '; now press ' : '', suggested && h('b', {}, suggested), '.'];
-    render(find('#caption'), scene.outage ? [scene.outage] : caption);
+    render(find('#caption'), scene.outage ? [scene.outage] : drawCaption({ fact, next: suggested }));
     find('#caption').hidden = !showsShards && !scene.outage;
     find('#fleet').hidden = !showsShards || run.groups.length === 0;
     find('#traffic').hidden = !showsShards || !this.#showsTraffic(time);

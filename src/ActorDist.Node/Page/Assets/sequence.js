@@ -1,3 +1,4 @@
+import { shorten } from './layers.js';
 import { h } from './render.js';
 import { sortedNames } from './recording.js';
 
@@ -35,11 +36,15 @@ function placeRows(rows) {
   return { placed, height: Math.max(y, ...lowest.values()) + 12 };
 }
 
-/** @param {Row[]} rows @param {number} width in pixels @param {string[]} nodes lines to draw even without a message */
-export function drawSequence(rows, width, nodes = []) {
+/**
+ * @param {Row[]} rows @param {number} width in pixels @param {string[]} nodes lines to draw even without a message
+ * @param {boolean} hasLabelColumn puts the labels beside the lines, because the steep arrows of delayed messages would cross them
+ */
+export function drawSequence(rows, width, nodes = [], hasLabelColumn = false) {
   const names = sortedNames([...nodes, ...rows.flatMap(row => [row.from, row.to ?? row.from, ...row.voters ?? []])]);
   const lanes = [...names.filter(name => name === 'client'), ...names.filter(name => name !== 'client')];
-  const xOf = (name = '') => Math.round(34 + (width - 110) * lanes.indexOf(name) / Math.max(1, lanes.length - 1));
+  const span = hasLabelColumn ? width * 0.4 : width - 110;
+  const xOf = (name = '') => Math.round(34 + span * lanes.indexOf(name) / Math.max(1, lanes.length - 1));
   const { placed, height } = placeRows(rows);
   // A long diagram scrolls, so it repeats the names at its end.
   const foot = rows.length > 14 ? headHeight : 0;
@@ -47,12 +52,16 @@ export function drawSequence(rows, width, nodes = []) {
     lanes.map(name => h('g', { class: 'lane' },
       h('path', { d: `M${xOf(name)} ${headHeight}V${height}` }), h('text', { x: xOf(name), y: 17 }, name),
       foot > 0 && h('text', { x: xOf(name), y: height + 19 }, name))),
+    hasLabelColumn && h('path', {
+      class: 'leader', d: placed.map(({ row, start }) => `M${xOf(row.from)} ${isLocal(row) ? start - 4 : start}H${span + 52}`).join(''),
+    }),
     placed.map(({ row, start, end }) => h('g', { class: row.problem ? 'trouble' : [row.from, row.to].includes('client') ? 'client' : 'message' },
       row.voters?.length ? drawRound(xOf(row.from), row.voters.map(xOf), start)
         : isLocal(row) ? h('circle', { cx: xOf(row.from), cy: start - 4, r: 4 })
           : drawArrow(xOf(row.from), start, xOf(row.to), end, Boolean(row.problem)))),
-    // Labels come last, so that no arrow crosses one.
+    // Labels come last, so that no arrow covers one.
     placed.map(({ row, start }) => {
+      if (hasLabelColumn) return drawLabelBeside(row, span + 58, width, start);
       const [x, problem] = [xOf(row.from), row.problem ? ` (${row.problem})` : ''];
       const room = Math.floor(width / letterWidth) - problem.length;
       const text = (row.text.length > room ? `${row.text.slice(0, room - 1)}…` : row.text) + problem;
@@ -63,6 +72,16 @@ export function drawSequence(rows, width, nodes = []) {
         x: goesLeft ? Math.max(x - 9, length) : Math.min(x + 9, width - length), y: start - (isLocal(row) && !row.voters?.length ? 0 : 7),
       }, text, h('title', {}, sentenceOf(row)));
     }));
+}
+
+/** @param {Row} row @param {number} x @param {number} width @param {number} y */
+function drawLabelBeside(row, x, width, y) {
+  const route = isLocal(row) ? row.from : `${row.from} → ${row.to}`;
+  const problem = row.problem ? ` (${row.problem})` : '';
+  const room = Math.floor((width - x) / (letterWidth - 0.8)) - problem.length - route.length;
+  const look = row.problem ? 'trouble' : isLocal(row) && 'local';
+  return h('text', { class: look, x, y: isLocal(row) ? y + 1 : y + 5 },
+    h('tspan', { class: 'route' }, `${route} `), shorten(row.text, room) + problem, h('title', {}, sentenceOf(row)));
 }
 
 /** A bar with a ring on the proposer and a dot on each voter. @param {number} proposer @param {number[]} voters @param {number} y */

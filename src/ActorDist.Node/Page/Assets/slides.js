@@ -37,6 +37,7 @@ export class Slides {
       h('div', { class: 'slide-head' }), h('div', { id: 'player' }), h('dl', { id: 'tour-commands' }), h('div', { class: 'slide-foot' }),
     ]);
     this.#player = new Player(find('#player', root));
+    this.#player.waitsForReader = !stage;
     this.#player.onEnd = () => {
       if (this.take?.verdict) this.#watched.add(this.take.id);
       this.#draw();

@@ -78,7 +78,7 @@ export class Source extends Run {
   /** Asks the node for its timeline if there are new events. After a failure, the next update asks again. */
   async #loadSteps() {
     const { changes, features } = this.model;
-    const isNeeded = changes !== this.#changes && document.body.dataset.shows === 'cluster';
+    const isNeeded = changes !== this.#changes && ['cluster', 'data'].includes(document.body.dataset.shows ?? '');
     if (!isNeeded || this.#isLoadingSteps || !features.includes('timeline')) return;
     this.#isLoadingSteps = true;
     const body = await this.#connection.get('/cluster/timeline').then(reply => reply.json()).catch(() => null);

@@ -63,7 +63,7 @@ export function mergeSteps(steps) {
   const groups = [];
   /** @type {Step[][]} */
   let open = [];
-  for (const step of steps) {
+  for (const step of mergeMoves(steps)) {
     const canMerge = Object.hasOwn(plurals, step.kind);
     const fits = (/** @type {Step} */ other) => other.kind === step.kind && other.node !== step.node
       && (step.kind === 'removed' || (other.node !== step.by && other.by !== step.node));
@@ -85,6 +85,22 @@ export function mergeSteps(steps) {
   });
 }
 
+/** Akka moves shards in rounds. Rounds that follow each other in the same direction become one step. @param {Step[]} steps */
+function mergeMoves(steps) {
+  /** @type {Step[]} */
+  const merged = [];
+  for (const step of steps) {
+    const last = merged.at(-1);
+    const moves = [...last?.moves ?? [], ...step.moves ?? []];
+    const sources = [...new Set(moves.map(({ from }) => from))].sort(byName);
+    const targets = [...new Set(moves.map(({ to }) => to))].sort(byName);
+    const isNextRound = last?.moves?.length && step.moves?.length && step.at - last.at < episodeMs;
+    if (!isNextRound || sources.some(node => targets.includes(node))) merged.push(step);
+    else merged[merged.length - 1] = { ...step, moves, text: `${moves.length} shards from ${sources.join(', ')} to ${targets.join(', ')}` };
+  }
+  return merged;
+}
+
 /** A step as a sentence of its own. Names of nodes keep their case. @param {Step} step */
 export function describeStep({ kind, text }) {
   const capitalize = (/** @type {string} */ sentence) => sentence[0].toUpperCase() + sentence.slice(1);
@@ -95,8 +111,11 @@ export function describeStep({ kind, text }) {
 /** @param {Step} step */
 export const isRepair = ({ kind }) => ['started', 'resumed', 'healed', 'joined'].includes(kind);
 
-/** @param {Step[]} steps @param {number} time @param {number} start of the recording @param {(step: Step) => void} show */
-export function drawSteps(steps, time, start, show) {
+/**
+ * Without the last three arguments, the list cannot rewind.
+ * @param {Step[]} steps @param {number} time @param {number} start of the recording @param {(step: Step) => void} [show]
+ */
+export function drawSteps(steps, time = Infinity, start = Infinity, show) {
   let faultAt = -Infinity;
   return steps.slice(-shownSteps).map(step => {
     // Requests and writes have an outcome.
@@ -106,7 +125,7 @@ export function drawSteps(steps, time, start, show) {
     const faultLook = isRepair(step) ? 'repair' : 'fault';
     const look = step.isFault ? faultLook : isAction && 'action';
     return h('li', { 'data-kind': step.kind, 'data-result': step.outcome, class: look, 'data-future': step.at > time },
-      h('button', { type: 'button', disabled: step.at < start, title: step.at >= start && 'Rewind to here', onclick: () => show(step) },
+      h('button', { type: 'button', disabled: step.at < start, title: step.at >= start && 'Rewind to here', onclick: () => show?.(step) },
         h('time', {}, when), h('b', {}, step.kind), h('span', {}, step.text)));
   });
 }

@@ -1,4 +1,5 @@
 import { byId, element, setText } from './dom.js';
+import { describeUserAction, repeatsFault } from './useractions.js';
 
 const shown = 100;
 // Nobody reads hundreds of events a second: rows that would be replaced at once are not made.
@@ -20,7 +21,12 @@ export class Timeline {
     this.#draw = draw;
     byId('pause').onclick = () => this.#pause(this.#pausedAt === null ? this.#model.events.length : null);
     byId('scrub').oninput = () => this.#pause(Number(byId('scrub').value));
-    byId('family').onchange = byId('contains').oninput = () => this.draw();
+    byId('family').onchange = () => this.draw();
+    byId('contains').oninput = () => {
+      // A search looks through all events.
+      if (byId('family').value === 'actions') byId('family').value = '';
+      this.draw();
+    };
   }
 
   /** Draws what has come, though not more often than it can be read. */
@@ -41,8 +47,10 @@ export class Timeline {
     const [family, contains] = [byId('family').value, byId('contains').value.toLowerCase()];
     const rows = [];
     for (let i = Math.min(upTo, events.length) - 1; i >= 0 && rows.length < shown; i--) {
+      if (family === 'actions' && repeatsFault(events[i], rows.at(-1))) continue;
       if (matches(events[i], family, contains)) rows.push(events[i]);
     }
+    byId('no-actions').hidden = family !== 'actions' || rows.length > 0;
     const lost = byId('lost');
     lost.hidden = this.#model.lost === 0;
     setText(lost, `${this.#model.lost} events are missing: they came faster than this page reads, or their node died before it passed them on.`);
@@ -62,7 +70,7 @@ export class Timeline {
     const row = element('tr', {},
       element('td', {}, time(event)), element('td', {}, event.node), element('td', {}, String(event.lamport)), element('td', {}, event.kind),
       element('td', {}, element('button', { type: 'button', className: 'link', onclick: () => this.#draw(event.subject) }, event.subject)),
-      element('td', {}, what), element('td', {}, event.cause ?? ''));
+      element('td', {}, describeUserAction(event) ?? what), element('td', {}, event.cause ?? ''));
     row.dataset.id = event.id;
     row.dataset.kind = event.kind;
     return row;
@@ -87,6 +95,7 @@ export class Timeline {
 }
 
 function matches(event, family, contains) {
+  if (family === 'actions') return describeUserAction(event) !== undefined;
   return (!family || event.kind === family || event.kind.startsWith(`${family}-`))
     && (!contains || `${event.node} ${event.kind} ${event.subject} ${event.detail ?? ''}`.toLowerCase().includes(contains));
 }

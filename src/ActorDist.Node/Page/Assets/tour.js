@@ -5,6 +5,7 @@ import { whileShown } from './views.js';
 
 // Connects the Tour and Experiments views to `lab stage`, which serves the dashboard when there is a tour.
 
+/** @typedef {import('./background.js').BackgroundClients} BackgroundClients */
 /** @typedef {{ experiment: string, phase: string, seconds: number, verdict?: string, reason?: string, report?: string }} Act */
 
 /** @param {string} path @param {string} method */
@@ -17,11 +18,11 @@ async function ask(path, method = 'GET') {
   return body;
 }
 
-/** @param {{ processes?: Record<string, string> }} model @param {{ take(operations: object[]): void }} stores */
-export async function startTour(model, stores) {
+/** @param {{ processes?: Record<string, string> }} model @param {BackgroundClients} clients */
+export async function startTour(model, clients) {
   const { steps, experiments } = await ask('tour');
   startSlides(steps, model);
-  startExperiments(experiments, stores);
+  startExperiments(experiments, clients);
 }
 
 /** @param {import('./slides.js').Step[]} steps @param {{ processes?: Record<string, string> }} model */
@@ -49,8 +50,8 @@ function startSlides(steps, model) {
   }
 }
 
-/** @param {{ name: string, claim: string, topic: string }[]} experiments @param {{ take(operations: object[]): void }} stores */
-function startExperiments(experiments, stores) {
+/** @param {{ name: string, claim: string, topic: string }[]} experiments @param {BackgroundClients} clients */
+function startExperiments(experiments, clients) {
   const status = find('#experiment-status');
   const fail = (/** @type {Error} */ error) => render(status, [error.message]);
   let seen = 0;
@@ -58,10 +59,10 @@ function startExperiments(experiments, stores) {
   addEventListener('hashchange', () => { isNewAddress = true; });
   whileShown(['data', 'experiments'], 400, () => ask(`state?after=${seen}`).then(draw, fail));
 
-  /** @param {{ act?: Act, verdicts: Record<string, Act>, last: number, operations: object[] }} state */
+  /** @param {{ act?: Act, verdicts: Record<string, Act>, last: number, operations: { store: string }[] }} state */
   function draw({ act, verdicts, last, operations }) {
     seen = last;
-    stores.take(operations);
+    clients.take(operations);
     const isRunning = Boolean(act && !act.verdict);
     render(status, !act ? [] : isRunning
       ? [`${act.experiment} is running: ${act.phase} `, h('button', { type: 'button', onclick: () => ask('act', 'DELETE').catch(fail) }, 'Stop')]

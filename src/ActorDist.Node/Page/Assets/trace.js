@@ -43,7 +43,9 @@ export function startTrace() {
     }));
     const onclick = (/** @type {MouseEvent} */ event) => !isRepeatedClick(event) && run(command);
     const retry = !succeeded && command.key && h('button', { type: 'button', onclick }, 'Retry safely');
-    if (number === latest) render(result, [retry, ...parts]);
+    if (number !== latest) return;
+    render(result, [retry, ...parts]);
+    result.parentElement?.scrollIntoView({ block: 'nearest' });
   }
 }
 

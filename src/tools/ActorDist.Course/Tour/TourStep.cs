@@ -99,8 +99,8 @@ internal sealed record TourStep(string Title, string Claim, string Watch, string
             "the shards leave a killed node and return after its restart.", "Show the shards", "rebalance-under-load")
         { Name = "rebalance", Live = ShardingSteps.RebalanceAsync },
         new(
-            "\"Get rid of two of my servers\"", "Every retry removes two more servers, unless the request has an ID and an owner.",
-            "the number of servers after each retry.", "Create the servers", "remove-two")
-        { Source = "Real cluster, simulated cloud", Live = ShardingSteps.RemoveTwoAsync },
+            "\"Get rid of two of my servers\"", "A retry with the same ID removes nothing more, even after the node that ran it has died.",
+            "the number of servers after each request.", "Create the servers", "remove-two")
+        { Source = "Real cluster, simulated cloud", Live = cluster => new RemoveTwoStep(cluster).RunAsync() },
     ];
 }

@@ -108,6 +108,7 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
                 step.Text,
                 step.IsFault,
                 step.Mechanism,
+                step.Moves,
             }),
         ReplicaSets = Replicas.Sets,
         Press = Presses.Latest,

@@ -55,6 +55,7 @@ internal static class DashboardHost
         app.MapDelete("/lab/traffic", http => JsonAnswer.DoAsync(http, buttons.StopTrafficAsync));
         app.MapGet("/lab/servers", async http =>
             await JsonAnswer.WriteAsync(http, await ServerPanel.ReadAsync(recorder.Scene.Home, http.RequestAborted)));
+        CloudPanel.Map(app, () => recorder.Scene.Home);
         if (recorder.IsApp)
             AppRoutes.Map(app, recorder, buttons, rebuild);
         return app;

@@ -86,12 +86,6 @@ internal sealed class GroupWatch
         return new TimelineStep(entries[^1].At, "cloud", "", By: "", $"{entries[0].Action} {count} of {group}", []);
     }
 
-    private static DrawnServer Drawn(CloudServer server)
-    {
-        var isDraining = server.Status is "ACTIVE" && server.Nodes.Any(node => node.Condition is "DRAINING");
-        return new DrawnServer(server.Id, isDraining ? "DRAINING" : server.Status, server.Pid);
-    }
-
     /// <summary>The group as a node last reported it. Null if there is no such group.</summary>
     private async Task<SeenGroup?> LookUpAsync(
         IReadOnlyList<NodeProcess> nodes, string name, RequestAttempt? latest, CancellationToken cancellation)
@@ -137,7 +131,7 @@ internal sealed class GroupWatch
             .TakeLast(ShownDeleted).Select(entry => new DeletedServer(entry.Server, entry.At.ToUnixTimeMilliseconds())).ToList();
         var living = listed.Servers.Where(server => server.Status is not "DELETED")
             .ExceptBy(deleted.Select(server => server.Id), server => server.Id, StringComparer.Ordinal);
-        var drawn = living.Select(Drawn).ToList();
+        var drawn = living.Select(DrawnServer.Of).ToList();
         if (frame.HasRealServers && drawn.Count > 0 && !_hasProcesses.GetValueOrDefault(key))
         {
             var real = await GetAsync<ServerPage>("v1/operator/real-servers");
@@ -162,14 +156,19 @@ internal sealed class GroupWatch
     }
 
     private sealed record Lookup(string Name, RequestAttempt? Cause, long At, SeenGroup? Group);
-
-    private sealed record LedgerPage(IReadOnlyList<LedgerEntry> Entries);
 }
 
 /// <summary>A group's servers at one moment, as <c>fleet.js</c> reads them. Times are Unix milliseconds.</summary>
 internal sealed record GroupFrame(
     long At, string Name, bool HasRealServers, IReadOnlyList<DrawnServer> Servers, IReadOnlyList<DeletedServer> Deleted, string? Problem);
 
-internal sealed record DrawnServer(string Id, string Status, int? Pid);
+internal sealed record DrawnServer(string Id, string Status, int? Pid)
+{
+    public static DrawnServer Of(CloudServer server)
+    {
+        var isDraining = server.Status is "ACTIVE" && server.Nodes.Any(node => node.Condition is "DRAINING");
+        return new DrawnServer(server.Id, isDraining ? "DRAINING" : server.Status, server.Pid);
+    }
+}
 
 internal sealed record DeletedServer(string Id, long At);

@@ -138,7 +138,7 @@ internal sealed class StoryButtons(ClusterRecorder recorder, ClusterButtons butt
         if (reply.Outcome == SubmitOutcome.Refused)
             throw new ClusterException($"{request.RequestId}: {reply.Error}");
         if (reply.Outcome != SubmitOutcome.Executed)
-            throw new ClusterException($"{request.RequestId} got no result. If nodes are missing, press Repair. {reply.Error}");
+            throw new ClusterException($"{request.RequestId} got no result. If nodes are missing, press Repair, and then Retry.");
         await UntilRecordedAsync(request, sentAt);
     }
 

@@ -59,9 +59,14 @@ internal sealed class StaleRead : IClusterExperiment
         cluster.Say("got", $"at {Back} with r=1: {stale} of {Keys / 2} are 'old', missing acknowledged puts");
         cluster.Say("got", $"at {Back} with r=2: {missed} of {Keys / 2} are 'old'");
         (string, long)[] counts = [("stale with r=1", stale), ("stale with r=2", missed), ("read each", Keys / 2)];
-        return missed > 0 ? Finding.Violated($"{missed} gets with r + w > n missed an acknowledged put", counts)
-            : stale == 0 ? Finding.Unknown("no get with r=1 was stale, because an up-to-date replica answered each time", counts)
-            : Finding.Held(counts);
+        if (missed > 0)
+            return Finding.Violated($"{missed} gets with r + w > n missed an acknowledged put", counts);
+        if (stale == 0)
+            return Finding.Unknown("no get with r=1 was stale, because an up-to-date replica answered each time", counts);
+
+        var summary = $"{Back} missed writes while it was down. With r=1 it then returned the old value for {stale} of {Keys / 2} keys. "
+            + "With r=2 it never did, because each read also asked an up-to-date replica.";
+        return Finding.Held(counts) with { Summary = summary };
     }
 
     private static string Key(int i) => $"stale/{i}";

@@ -3,8 +3,6 @@ using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
 using ActorDist.Harness.Requests;
 using ActorDist.Harness.Runs;
-using ActorDist.Testbed.Processes;
-using ActorDist.Verification.Histories;
 
 namespace ActorDist.Course.Tour.Steps;
 
@@ -75,80 +73,6 @@ internal static class ShardingSteps
                 StringComparer.Ordinal);
             foreach (var (node, hosted) in shards)
                 timeline.Add(new Mark(timeline.Now, MarkKind.Shards, node, Text: string.Join(' ', hosted.Order(StringComparer.Ordinal))));
-        }
-    }
-
-    public static async Task<Finding> RemoveTwoAsync(StepCluster cluster)
-    {
-        const int Servers = 10, Change = -2, Sends = 3;
-        const string Chart = "Servers in the simulated cloud, out of 10", Without = "retried with new IDs", With = "retried with one ID";
-        var (timeline, auditor, sent) = (cluster.Timeline, new Auditor(), new HashSet<ScalingRequest>());
-        timeline.Caption($"Two scaling groups grow to {Servers} servers each.");
-        timeline.Bar(Chart, Without, 0);
-        timeline.Bar(Chart, With, 0);
-        await Task.WhenAll(ScaleAsync(cluster.First, Without, Servers, "grow-1"), ScaleAsync(cluster.First, With, Servers, "grow-2"));
-        await cluster.SpeakerAsync("Remove two, with retries");
-        timeline.Caption("The client ignores each reply, as if it were lost, and retries on other nodes. Each copy has a new ID, so each executes.");
-        var (careless, _) = await RemoveAsync(Without, id: null);
-        await cluster.SpeakerAsync("Repeat with a request ID");
-        timeline.Caption("Now every copy has the same ID. All reach one owner, which executes the request once.");
-        var (careful, owners) = await RemoveAsync(With, "42");
-        return Finding.Of(
-                careful == -Change && careless == -Change * Sends,
-                $"Sent {Sends} times, \"remove two\" deleted {careless} servers with new IDs and {careful} with one ID, which {owners} owned.")
-            .Given(await auditor.FinishAsync(cluster.Lab.Nodes, cluster.Lab.Cloud, cluster.Stop));
-
-        async Task<(int Deleted, string Owners)> RemoveAsync(string bar, string? id)
-        {
-            var (left, answering) = (Servers, new SortedSet<string>(StringComparer.Ordinal));
-            foreach (var (i, node) in cluster.Nodes[..Sends].Index())
-            {
-                var copy = id ?? $"{i + 1}";
-                (left, var trace) = await ScaleAsync(node, bar, Change, copy);
-                var owns = trace.Trace.Rows.LastOrDefault(row => row.StartsWith("owns ")) ?? throw new ClusterException($"The trace of ID {copy} has no owner.");
-                answering.Add(owns.From);
-                foreach (var (j, each) in cluster.Nodes.Index())
-                {
-                    var isOwner = string.Equals(each, owns.From, StringComparison.Ordinal);
-                    timeline.Holds(each, isOwner ? $"owner of ID {copy}" : "", j <= i ? $"client sent copy {j + 1}" : null);
-                }
-
-                var action = owns.Text.EndsWith("knows the answer", StringComparison.Ordinal) ? "already done" : "executes";
-                timeline.Sequence($"Remove two, {bar} (main steps of the trace)", [
-                    .. trace.Rows($"remove two, ID {copy}").Where(row => row.From is SequenceRow.Client),
-                    .. trace.Trace.Rows.Where(row => row.StartsWith("submit ") && !row.IsWithin(SequenceRow.Client, node))
-                        .Select(row => row with { Text = $"to the owner of {copy}" }),
-                    owns with { Text = $"{action}: {left} servers" },
-                    .. trace.Trace.Rows.Where(row => row.To is SequenceRow.Client)
-                        .Select(row => i < Sends - 1 ? row with { Received = null, Problem = "treated as lost" } : row),
-                ]);
-            }
-
-            return (Servers - left, Names.Of(answering));
-        }
-
-        async Task<(int Servers, TracedOperation Trace)> ScaleAsync(string node, string bar, int change, string id)
-        {
-            var request = new ScalingRequest($"{cluster.Key}-{id}", $"talk/{(bar is With ? "one-id" : "new-ids")}-{cluster.Lab.Seed}", change);
-            var client = cluster.Lab.Node(node).Client;
-            TracedOperation trace = null!;
-            await (sent.Add(request) ? auditor.SendAsync(request, SendAsync, () => client, cluster.Stop) : SendAsync());
-            var servers = 0;
-            if (await client.GroupAsync(request.GroupId, cluster.Stop) is not { } group)
-                return (servers, trace);
-            await cluster.UntilAsync($"{request.GroupId} has {group.State.DesiredCapacity} servers", async () =>
-            {
-                var ledger = await cluster.Lab.Cloud.Client.LedgerAsync(group.Key, cluster.Stop);
-                timeline.Bar(Chart, bar, servers = ledger.Sum(entry => entry.Action switch { "created" => 1, "deleted" => -1, _ => 0 }));
-                return servers == group.State.DesiredCapacity;
-            });
-            return (servers, trace);
-
-            async Task<OperationOutcome> SendAsync()
-            {
-                trace = await cluster.TraceAsync(node, $"autoscale submit -i {request.RequestId} -g {request.GroupId} -c {change}");
-                return OperationOutcome.Ok;
-            }
         }
     }
 
