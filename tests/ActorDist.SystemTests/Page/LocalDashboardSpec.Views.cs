@@ -57,7 +57,7 @@ public sealed partial class LocalDashboardSpec
         Assert.Equal("Buy milk, tea", (string?)(await GetAsync($"crdts/text/{Demo}.text?r=local"))["value"]);
 
         await Browser.ViewAsync(_page, "events");
-        await ShowsAsync($"#timeline tr:has-text('{Demo}.color'):has-text('a majority stored the write')");
+        await ShowsAsync($"#timeline tr:has-text('{Demo}.color'):has-text('a majority stored the write') >> nth=0");
         var registers = await _page.Locator("#timeline tr[data-kind=register-chosen] button").AllInnerTextsAsync();
         Assert.All(registers, key => Assert.StartsWith($"register/{Demo}.", key, StringComparison.Ordinal));
         Assert.All(browser.Complaints, complaint => Assert.Matches("status of (404|412|50)", complaint));

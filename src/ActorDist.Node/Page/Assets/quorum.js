@@ -8,7 +8,7 @@ export function startHints(connection) {
     const place = find('#hints');
     try {
       /** @type {{ nodes: { node: string, hints: Record<string, number> }[] }} */
-      const { nodes } = await (await connection.get('/v1/quorum')).json();
+      const { nodes } = await (await connection.get('/v1/quorum', { signal: AbortSignal.timeout(20_000) })).json();
       const kept = nodes.flatMap(({ node, hints }) => Object.entries(hints).map(([to, count]) => `${node} keeps ${count} for ${to}`));
       const lines = kept.length > 0 ? kept : ['No writes are waiting for hinted hand-off.'];
       render(place, lines.map(line => h('p', {}, line)));

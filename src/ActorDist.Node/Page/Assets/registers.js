@@ -1,3 +1,4 @@
+import { call, reasonOf } from './call.js';
 import { keyFragment } from './key.js';
 import { find, h, render } from './render.js';
 import { whileShown } from './views.js';
@@ -44,7 +45,7 @@ const kinds = [
   },
 ];
 
-/** @param {{ get(path: string, options: RequestInit): Promise<Response> }} connection */
+/** @param {{ base: string }} connection */
 export function startKeyBrowser(connection) {
   const prefix = /** @type {HTMLInputElement} */ (find('#register-name'));
   let page = { kind: kinds[0], after: '' };
@@ -59,11 +60,10 @@ export function startKeyBrowser(connection) {
 
   /** @type {Read} */
   async function read(path) {
-    const reply = await connection.get(`/v1/${path}`, { headers: { Accept: 'application/json' } });
+    const reply = await call('GET', `${connection.base}/v1/${path}`, undefined, { Accept: 'application/json' });
     if (reply.status === 404) return null;
-    const body = await reply.json();
-    if (!reply.ok) throw new Error(body.error ?? `The node answered ${reply.status}.`);
-    return body;
+    if (reply.outcome !== 'done') throw new Error(`This cannot be read: ${reasonOf(reply)}.`);
+    return reply.body;
   }
 
   /** @param {{ kind: Kind, after: string }} wanted */
@@ -100,7 +100,7 @@ export function startKeyBrowser(connection) {
   }
 }
 
-const failure = (/** @type {Error} */ error) => [h('p', {}, error.name === 'Error' ? error.message : 'The node did not answer. Retrying …')];
+const failure = (/** @type {Error} */ error) => [h('p', {}, error.message)];
 
 /** JSON as nested lists and tables. @param {any} value @returns {import('./render.js').Child} */
 function describe(value) {
