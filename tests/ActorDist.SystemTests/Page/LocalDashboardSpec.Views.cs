@@ -31,7 +31,8 @@ public sealed partial class LocalDashboardSpec
 
         var servers = (await user.Home.Cloud!.Client.AllServersAsync(Cancellation)).Select(server => server.Id).ToList();
         Assert.DoesNotContain(broken.Id, servers);
-        Assert.Equal(servers, await _page.Locator("#group-servers li").EvaluateAllAsync<string[]>("all => all.map(li => li.dataset.server)"));
+        var drawn = await _page.Locator("#group-servers li").EvaluateAllAsync<string[]>("all => all.map(li => li.dataset.server)");
+        Assert.Equal(servers, drawn);
         string[] causes = ["created", "request +2", "grow 50%", "srv-1 failed", "request −3"];
         Assert.Equal(causes, await _page.Locator("#group-chart .cause:has(.took) .label").AllTextContentsAsync());
         await CheckLayoutAsync("group");
@@ -62,7 +63,8 @@ public sealed partial class LocalDashboardSpec
         Assert.All(registers, key => Assert.StartsWith($"register/{Demo}.", key, StringComparison.Ordinal));
         Assert.All(browser.Complaints, complaint => Assert.Matches("status of (404|412|50)", complaint));
 
-        Task<JsonObject> GetAsync(string path) => NodeHttp.GetAsync<JsonObject>(new Uri(node, $"v1/{path}"), RealCluster.Deadline, Cancellation);
+        Task<JsonObject> GetAsync(string path) =>
+            NodeHttp.GetAsync<JsonObject>(new Uri(node, $"v1/{path}"), RealCluster.Deadline, Cancellation);
     }
 
     private async Task LearnStoresAsync()
@@ -71,7 +73,7 @@ public sealed partial class LocalDashboardSpec
         await ShowsAsync("#lesson-ring [data-node=n3]:has-text('quorum: red')");
         await FollowAsync("lesson", "Cut off n3", "n3 is cut off");
         await FollowAsync("lesson", "Write through n1", "both stores accepted “green”");
-        await FollowAsync("lesson", "Read through n3", "the register refused to answer and the quorum store answered “red”, which is stale");
+        await FollowAsync("lesson", "Read through n3", "register refused to answer and the quorum store answered “red”, which is stale");
         await ShowsAsync("#lesson-ring [data-node=n2]:has-text('register: green'):has-text('quorum: green')");
         await CheckLayoutAsync("lesson");
         await FollowAsync("lesson", "Heal", "whole again");

@@ -16,7 +16,7 @@ public sealed class RecordedTourSpec : IDisposable
     [Fact]
     public async Task The_first_step_tells_the_story_of_the_four_buttons_slowly_enough_to_read()
     {
-        const double SlowestReadingMsPerCharacter = 50;
+        const double ReadingMsPerCharacter = 50;
         await using var browser = await Browser.StartAsync();
         var page = await browser.OpenAsync(new Uri("about:blank"));
         await page.Clock.InstallAsync();
@@ -30,10 +30,11 @@ public sealed class RecordedTourSpec : IDisposable
             await page.Clock.RunForAsync(1000);
         }
 
-        var captions = seen.Where(text => text.Length > 0).CountBy(text => text, StringComparer.Ordinal).ToList();
-        Assert.Matches("6 servers.* 4 servers.* is killed.* same ID.* 4 servers.* new ID.* 2 servers", string.Join(' ', seen.Append(
-            await page.InnerTextAsync(".caption"))));
-        Assert.All(captions.SkipLast(1), each => Assert.True((each.Value + 1) * 1000 >= each.Key.Length * SlowestReadingMsPerCharacter, each.Key));
+        seen.Add(await page.InnerTextAsync(".caption"));
+        var captions = seen.CountBy(text => text, StringComparer.Ordinal).ToList();
+        Assert.Matches("6 servers.* 4 servers.* is killed.* same ID.* 4 servers.* new ID.* 2 servers", string.Join(' ', seen));
+        foreach (var (text, seconds) in captions.SkipLast(1))
+            Assert.True((seconds + 1) * 1000 >= text.Length * ReadingMsPerCharacter, $"Shown for only {seconds} s: {text}");
     }
 
     [Fact]

@@ -208,7 +208,8 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
         await page.Locator("#playground-summary:has-text('concurrent'):has-text('siblings')").WaitForAsync();
         Assert.True(await page.EvaluateAsync<bool>("""
             () => {
-              const boxes = selector => [...document.querySelectorAll(`#playground .sequence ${selector}`)].map(part => part.getBoundingClientRect());
+              const boxes = selector => [...document.querySelectorAll(`#playground .sequence ${selector}`)]
+                .map(part => part.getBoundingClientRect());
               return Math.max(...boxes('.message path').map(box => box.right)) < Math.min(...boxes('text:has(title)').map(box => box.left));
             }
             """));

@@ -109,7 +109,7 @@ export class Screen {
     const notes = new Map(scene.notes);
     const owner = shard && moment.owners[shard];
     const route = attempt && { shardNode: this.#ownerAt(attempt), number: attemptsAt(run.attempts, time).length };
-    // An arrow that ends at the shard says the same as the note, and would cross it.
+    // An arrow that ends at the owner says the same as the note, and would cross it.
     const hasArrow = shard === attempt?.shard && owner === route?.shardNode && !attempt?.bypassedOwner;
     if (attempt?.bypassedOwner) notes.set(attempt.via, `ran ${shorten(attempt.id, 14)} itself`);
     if (owner && !hasArrow) notes.set(owner, `${moment.states[owner] === 'up' ? 'owns' : 'owned'} ${shorten(id, 19)}`);
