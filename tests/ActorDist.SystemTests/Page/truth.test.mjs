@@ -10,7 +10,7 @@ const { describeProblems } = await load('problems.js');
 const { countRunning, describeReplicas } = await load('replicacount.js');
 const { drawAgreement } = await load('keycards.js');
 const { latestJoin } = await load('membership.js');
-const { describeUserAction } = await load('useractions.js');
+const { userActionsOf } = await load('useractions.js');
 
 test('replicas that have not reported are not counted as down', () => {
   const replicas = ['n1', 'n2', 'n3'];
@@ -64,10 +64,14 @@ test('the rewind to a join goes to the first view of the latest one', () => {
   assert.equal(latestJoin([]), undefined);
 });
 
-test('the write of an internal register is not an action of a user', () => {
-  const write = subject => describeUserAction({ kind: 'register-chosen', node: 'n1', subject, detail: 'version 2' });
-  assert.equal(write('register/color'), 'a majority stored the write: version 2');
-  assert.equal(write('autoscale-group/default/0b6e'), undefined);
+test('each write and fault of a user is listed once, and no internal register is', () => {
+  const write = (at, subject, version) => ({ at, kind: 'register-chosen', node: 'n1', subject, detail: `version ${version}` });
+  const heal = (at, node) => ({ at, kind: 'injected-fault', node, subject: 'heal' });
+  const events = [
+    write(1, 'autoscale-group/default/0b6e', 1), write(2, 'register/a', 0), write(3, 'register/a', 1), write(4, 'register/a', 1),
+    heal(5, 'n1'), heal(6, 'n2'), heal(9000, 'n1'),
+  ];
+  assert.deepEqual(userActionsOf(events).map(({ at }) => at), [3, 5, 9000]);
 });
 
 test('a button acts once for a double click, a press while it is busy, or an incomplete form', async () => {

@@ -1,5 +1,5 @@
 import { byId, element, setText } from './dom.js';
-import { describeUserAction, repeatsFault } from './useractions.js';
+import { describeUserAction, userActionsOf } from './useractions.js';
 
 const shown = 100;
 // Nobody reads hundreds of events a second: rows that would be replaced at once are not made.
@@ -21,7 +21,10 @@ export class Timeline {
     this.#draw = draw;
     byId('pause').onclick = () => this.#pause(this.#pausedAt === null ? this.#model.events.length : null);
     byId('scrub').oninput = () => this.#pause(Number(byId('scrub').value));
-    byId('family').onchange = () => this.draw();
+    byId('family').onchange = () => {
+      if (byId('family').value === 'actions') byId('contains').value = '';
+      this.draw();
+    };
     byId('contains').oninput = () => {
       // A search looks through all events.
       if (byId('family').value === 'actions') byId('family').value = '';
@@ -46,9 +49,9 @@ export class Timeline {
     const upTo = this.#pausedAt ?? events.length;
     const [family, contains] = [byId('family').value, byId('contains').value.toLowerCase()];
     const rows = [];
-    for (let i = Math.min(upTo, events.length) - 1; i >= 0 && rows.length < shown; i--) {
-      if (family === 'actions' && repeatsFault(events[i], rows.at(-1))) continue;
-      if (matches(events[i], family, contains)) rows.push(events[i]);
+    const listed = family === 'actions' ? userActionsOf(events.slice(0, upTo)) : events;
+    for (let i = Math.min(upTo, listed.length) - 1; i >= 0 && rows.length < shown; i--) {
+      if (family === 'actions' || matches(listed[i], family, contains)) rows.push(listed[i]);
     }
     byId('no-actions').hidden = family !== 'actions' || rows.length > 0;
     const lost = byId('lost');
@@ -95,7 +98,6 @@ export class Timeline {
 }
 
 function matches(event, family, contains) {
-  if (family === 'actions') return describeUserAction(event) !== undefined;
   return (!family || event.kind === family || event.kind.startsWith(`${family}-`))
     && (!contains || `${event.node} ${event.kind} ${event.subject} ${event.detail ?? ''}`.toLowerCase().includes(contains));
 }

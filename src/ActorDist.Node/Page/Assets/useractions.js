@@ -3,6 +3,8 @@
 /** @typedef {{ kind: string, node: string, subject: string, from?: string, to?: string, detail?: string }} ClusterEvent */
 
 const userRegisters = 'register/';
+/** A transaction locks a register that does not exist yet. */
+const unwritten = 'version 0';
 const repeatMs = 2000;
 
 /** Undefined for the cluster's own work. @param {ClusterEvent} event @returns {string | undefined} */
@@ -10,7 +12,7 @@ export function describeUserAction({ kind, node, subject, to, detail }) {
   const note = detail ? `: ${detail}` : '';
   switch (kind) {
     case 'request-answered': return `${node} answered the scaling request${note}`;
-    case 'register-chosen': return subject.startsWith(userRegisters) ? `a majority stored the write${note}` : undefined;
+    case 'register-chosen': return subject.startsWith(userRegisters) && detail !== unwritten ? `a majority stored the write${note}` : undefined;
     case 'crdt-changed': return `${node} updated the CRDT${note}`;
     case 'recipe-granted': return `granted to a client${note}`;
     case 'recipe-released': return `released${note}`;
@@ -24,10 +26,20 @@ export function describeUserAction({ kind, node, subject, to, detail }) {
 }
 
 /**
- * Each node records a fault that is sent to all, and one row is enough for that.
- * @param {ClusterEvent & { at: number }} event @param {ClusterEvent & { at: number }} [listed] the row above it
+ * One event for each action. Every node records a fault that is sent to all, and a transaction takes several rounds for one version.
+ * @template {ClusterEvent & { at: number }} T @param {T[]} events oldest first
  */
-export function repeatsFault(event, listed) {
-  if (event.kind !== 'injected-fault' || listed?.kind !== event.kind || listed.node === event.node) return false;
-  return describeUserAction(event) === describeUserAction(listed) && Math.abs(listed.at - event.at) < repeatMs;
+export function userActionsOf(events) {
+  /** The first event of each version or fault. @type {Map<string, T>} */
+  const firsts = new Map();
+  return events.filter(event => {
+    const sentence = describeUserAction(event);
+    if (sentence === undefined) return false;
+    if (event.kind !== 'register-chosen' && event.kind !== 'injected-fault') return true;
+    const key = `${event.subject} ${sentence}`;
+    const first = firsts.get(key);
+    const isRepeat = first !== undefined && (event.kind === 'register-chosen' || event.at - first.at < repeatMs);
+    if (!isRepeat) firsts.set(key, event);
+    return !isRepeat;
+  });
 }
