@@ -80,6 +80,7 @@ test('a transfer without a definite answer leads to the heal, and then to a retr
   const unknown = { node: 'n3', result: 'unknown', reason: 'no majority of the replicas answered', isRetry: false, wasCut: true };
 
   assert.deepEqual([cut, whole].map(sides => narrateTransfer(balances, unknown, sides).next), ['Heal', 'Retry']);
+  assert.match(narrateTransfer(balances, unknown, cut).fact, /^n3 could not confirm .* never changes only one account$/);
   assert.equal(narrateTransfer(null, undefined, whole).next, 'Open the accounts');
   assert.equal(narrateTransfer(undefined, undefined, whole).next, undefined);
 });
