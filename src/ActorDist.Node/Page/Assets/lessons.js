@@ -45,7 +45,11 @@ export class DataView {
     this.#lessons = {
       stores: this.#open(StoresLesson), lock: this.#open(LockLesson), transfer: this.#open(TransferLesson), text: this.#open(TextLesson),
     };
-    addEventListener('hashchange', () => document.body.dataset.shows === 'data' && this.draw());
+    addEventListener('hashchange', () => {
+      // The page has one drawing of the nodes at a time.
+      if (document.body.dataset.shows === 'data') this.draw();
+      else render(find('#lesson-ring'), []);
+    });
     whileShown(['data'], 100, async () => this.#pollCards());
     whileShown(['data'], pollInterval, async () => this.#sides.near && await this.#current?.lesson.refresh?.(this.#sides));
   }
