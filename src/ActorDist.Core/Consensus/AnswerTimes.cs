@@ -28,7 +28,9 @@ internal sealed class AnswerTimes(long least, long most)
     }
 
     /// <summary>The timeout for a replica, in milliseconds.</summary>
-    public long PatienceWith(ReplicaId replica) => _times.TryGetValue(replica, out var time)
-        ? Math.Clamp((long)(time.Smoothed + (4 * time.Deviation)), least, most)
-        : least;
+    public long PatienceWith(ReplicaId replica) => Math.Clamp(EstimateFor(replica), least, most);
+
+    /// <summary>The milliseconds within which a replica usually answers, without the limits. 0 before its first answer.</summary>
+    public long EstimateFor(ReplicaId replica) =>
+        _times.TryGetValue(replica, out var time) ? (long)(time.Smoothed + (4 * time.Deviation)) : 0;
 }

@@ -50,6 +50,8 @@ internal sealed class OperationTracker(
     /// <summary>The latest forward's number. Numbers never repeat after a restart, because a reply may arrive arbitrarily late.</summary>
     private long _forwards = options.Incarnation << ForwardsPerIncarnationBits;
 
+    private bool _isSlow;
+
     /// <summary>The time at which <see cref="Tick"/> is due, or <see cref="long.MaxValue"/> if no hedge is scheduled.</summary>
     public long NextWake => _hedges.TryPeek(out _, out var due) ? due : long.MaxValue;
 
@@ -93,7 +95,11 @@ internal sealed class OperationTracker(
     }
 
     /// <inheritdoc cref="Affinity.Avoid"/>
-    public void Avoid(IReadOnlyCollection<ReplicaId> slow) => _affinity.Avoid(slow);
+    public void Avoid(IReadOnlyCollection<ReplicaId> slow)
+    {
+        _isSlow = slow.Contains(options.Self);
+        _affinity.Avoid(slow);
+    }
 
     /// <summary>Proposes an operation that another node forwarded.</summary>
     public void TakeForward(ReplicaId from, Schema.Forward forward, Replica replica, long now, Outbox outbox)
@@ -201,8 +207,9 @@ internal sealed class OperationTracker(
             // Count the proposer as alive only if it was heard both after the forward and recently, because a crashed node's last frames
             // can arrive late.
             var isSilent = _heard.GetValueOrDefault(operation.ForwardedTo, long.MinValue)
-                < Math.Max(operation.ForwardedAt, now - (PatienceWithHeard * _times.PatienceWith(operation.ForwardedTo)));
-            var longest = Math.Min(operation.Deadline, operation.ForwardedAt + PatienceWithLiving * _hedgeAfter);
+                < Math.Max(operation.ForwardedAt, now - (PatienceWithHeard * PatienceWith(operation.ForwardedTo)));
+            var longestWait = Math.Max(PatienceWithLiving * _hedgeAfter, PatienceWith(operation.ForwardedTo));
+            var longest = Math.Min(operation.Deadline, operation.ForwardedAt + longestWait);
             if (!isSilent && now < longest)
             {
                 _hedges.Enqueue(operation, Math.Min(longest, now + _hedgeAfter));
@@ -242,6 +249,12 @@ internal sealed class OperationTracker(
     }
 
     private static Outcome Failed(string reason) => new(OutcomeKind.Failed, null, default, reason);
+
+    /// <summary>
+    /// A slow node waits for as long as the proposer's answers really take. Its own rounds cross the slow link several times, so a hedge
+    /// would end at the deadline, and make the operation unknown.
+    /// </summary>
+    private long PatienceWith(ReplicaId proposer) => _isSlow ? _times.EstimateFor(proposer) + _hedgeAfter : _times.PatienceWith(proposer);
 
     private void MaintainKeys(RegisterKey key, Command command, RegisterState chosen)
     {
@@ -326,7 +339,7 @@ internal sealed class OperationTracker(
         operation.HedgedAt = null;
         (operation.ForwardedTo, operation.ForwardedAt) = (to, now);
         _forwarded.Add(operation.ForwardNumber, operation);
-        _hedges.Enqueue(operation, Math.Min(operation.Deadline, now + _times.PatienceWith(to)));
+        _hedges.Enqueue(operation, Math.Min(operation.Deadline, now + PatienceWith(to)));
         frames.Add(to, ForwardEncoding.Forward(operation, SettledOf(operation), operation.Deadline - now, options.Clients.Now));
     }
 
