@@ -66,12 +66,14 @@ public sealed partial class OffScriptSpec : IAsyncDisposable
         await ShowsAsync(page, "#fleet:has-text('in web')");
     }
 
-    [Fact]
-    public async Task The_story_draws_another_tenants_group_of_its_name_and_leaves_it_alone()
+    [Theory]
+    [InlineData("acme")]
+    [InlineData("default")]
+    public async Task The_story_draws_a_users_group_of_its_name_and_leaves_it_alone(string tenant)
     {
         await using var browser = await Browser.StartAsync();
         await _user.TypeAsync(Presenter.Up("1"));
-        await _user.TypeAsync("pbm autoscale create -t acme -n web --min 2");
+        await _user.TypeAsync($"pbm autoscale create -t {tenant} -n web --min 2");
         var page = await OpenAsync(browser);
         await ShowsAsync(page, "#fleet:has-text('2'):has-text('in web')");
 
@@ -79,7 +81,7 @@ public sealed partial class OffScriptSpec : IAsyncDisposable
 
         await ShowsAsync(page, "#caption:has-text('the cloud deleted 2 servers')");
         await ShowsAsync(page, "#fleet:has-text('in web-2')");
-        var own = await _user.Home.Running[0].Client.GroupAsync("acme/web", TestContext.Current.CancellationToken);
+        var own = await _user.Home.Running[0].Client.GroupAsync($"{tenant}/web", TestContext.Current.CancellationToken);
         Assert.Equal(2, own!.State.DesiredCapacity);
     }
 
@@ -88,7 +90,8 @@ public sealed partial class OffScriptSpec : IAsyncDisposable
     {
         await using var browser = await Browser.StartAsync();
         await _user.TypeAsync(Presenter.Up("3"));
-        await _user.TypeAsync("pbm autoscale submit -i fill -g web -c 6");
+        // The story's own first request, sent while the links are still fast.
+        await _user.TypeAsync("pbm autoscale submit -i add-1 -g web -c 6");
         var page = await OpenAsync(browser);
         var owner = (await _user.Home.Nodes[0].Client.OwnerAsync("remove-1", RealCluster.Deadline, Cancellation))!;
         foreach (var other in _user.Home.Nodes.Select(node => node.Name).Except([owner], StringComparer.Ordinal))
@@ -101,9 +104,8 @@ public sealed partial class OffScriptSpec : IAsyncDisposable
         await ShowsAsync(page, "#route .bypass");
         await Browser.PictureAsync(page, "story-bypass");
 
-        // The group's reconciler may be on the slow node, and then deletes nothing before the heal.
-        await page.ClickAsync("#fault-heal");
         await ShowsAsync(page, "#caption:has-text('deleted 2')");
+        await page.ClickAsync("#fault-heal");
         await page.ClickAsync("#story-kill.next");
         await ShowsAsync(page, $"#caption:has-text('{owner} is dead')");
         Assert.Equal([owner], _user.Home.Nodes.Where(node => node.State == NodeState.Ended).Select(node => node.Name));

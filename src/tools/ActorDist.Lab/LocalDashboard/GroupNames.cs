@@ -20,17 +20,19 @@ internal static class GroupNames
         return named is [var only] ? await node.GroupAsync(only.Group, cancellation) : null;
     }
 
-    /// <summary>The wanted name, or one with a number if a request for it would reach another tenant's group.</summary>
+    /// <summary>The wanted name, or one with a number if a request for it would reach a group of the user.</summary>
+    /// <param name="node">Any node.</param>
+    /// <param name="wanted">A bare name.</param>
+    /// <param name="own">The names for which the caller has created a group.</param>
+    /// <param name="cancellation">Ends the reads.</param>
     /// <exception cref="HttpRequestException">The node did not answer.</exception>
-    public static async Task<string> InDefaultTenantAsync(NodeClient node, string wanted, CancellationToken cancellation)
+    public static async Task<string> ChooseAsync(NodeClient node, string wanted, ISet<string> own, CancellationToken cancellation)
     {
-        if (await node.GroupAsync(DefaultTenant + wanted, cancellation) is not null)
-            return wanted;
+        var groups = await node.ListGroupsAsync(cancellation);
+        var names = Enumerable.Range(2, groups.Count).Select(number => $"{wanted}-{number}").Prepend(wanted).ToList();
+        return names.Find(IsOwn) ?? names.First(name => !groups.Any(group => group.Has(name)));
 
-        var others = (await node.ListGroupsAsync(cancellation))
-            .Where(group => !group.Group.StartsWith(DefaultTenant, StringComparison.Ordinal))
-            .ToList();
-        var names = Enumerable.Range(2, others.Count).Select(number => $"{wanted}-{number}").Prepend(wanted);
-        return names.First(name => !others.Exists(group => group.Has(name)));
+        bool IsOwn(string name) => own.Contains(name)
+            && groups.Any(group => group.Has(name) && group.Group.StartsWith(DefaultTenant, StringComparison.Ordinal));
     }
 }

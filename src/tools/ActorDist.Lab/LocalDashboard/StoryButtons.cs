@@ -79,7 +79,7 @@ internal sealed class StoryButtons(ClusterRecorder recorder, ClusterButtons butt
                 "A kill before the answer could leave no majority of the replicas. Press Repair, or clear that checkbox.");
         }
 
-        var group = await GroupNames.InDefaultTenantAsync(AnyNode().Client, recorder.FirstGroup, shutdown);
+        var group = await OwnGroupAsync();
         var size = await SizeAsync(AnyNode(), group);
         if (size < FullSize)
         {
@@ -92,6 +92,15 @@ internal sealed class StoryButtons(ClusterRecorder recorder, ClusterButtons butt
 
         var request = new ScalingRequest(await NewIdAsync("remove-"), group, -Removed);
         await (killsOwner ? InterruptAsync(request) : SendAsync(request));
+    }
+
+    /// <summary>The story knows its group by the request that first filled it, which the cluster keeps across restarts.</summary>
+    private async Task<string> OwnGroupAsync()
+    {
+        var node = AnyNode().Client;
+        var firstFills = (await node.EffectsAsync(shutdown, "add-")).Where(request => request.Change == FullSize);
+        var own = firstFills.Select(request => request.GroupId).ToHashSet(StringComparer.Ordinal);
+        return await GroupNames.ChooseAsync(node, recorder.FirstGroup, own, shutdown);
     }
 
     private static bool IsFilled(GroupFrame frame, string group)
