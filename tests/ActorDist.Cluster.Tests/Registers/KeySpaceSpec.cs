@@ -2,7 +2,6 @@ using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Storage;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
-using ActorDist.Core.Transactions;
 using Xunit;
 
 namespace ActorDist.Cluster.Tests.Registers;

@@ -66,7 +66,9 @@ public sealed class CrdtReturnSpec() : ClusterTest(RealCluster.Of(
         foreach (var type in types.Keys)
         {
             var expected = await ValueAsync(Leader, type, "steady");
-            await Eventually.HoldsAsync(async () => expected == await ValueAsync(Leader, type, "returned"), $"the {type} of n3 has merged");
+            await Eventually.HoldsAsync(
+                async () => string.Equals(expected, await ValueAsync(Leader, type, "returned"), StringComparison.Ordinal),
+                $"the {type} of n3 has merged");
         }
 
         async Task UpdateAllAsync(int round)

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using ActorDist.Harness.Clients;
-using ActorDist.Harness.Processes;
 using ActorDist.Harness.Requests;
 using ActorDist.Harness.Runs;
 
