@@ -174,6 +174,18 @@ public sealed class FailoverRuleTests
         }
     }
 
+    [Theory]
+    [InlineData("ab ac bc", true)]
+    [InlineData("ab ac", false)]
+    [InlineData("", false)]
+    public void A_node_may_restart_again_at_once_only_while_there_is_still_no_majority(string broken, bool mayExit)
+    {
+        Run(seconds: 20, "abc", "ab ac bc");
+        Run(seconds: 3, "abc", broken, start: 2);
+
+        Assert.Equal(mayExit, _stays.MayExit("a"));
+    }
+
     [Fact]
     public void Waiting_for_the_bootstrap_does_not_permit_a_node_to_exit()
     {

@@ -14,12 +14,15 @@ internal sealed class MajorityAbsences
         // A process can join and be paused before any sample has seen it run. The others may then remove it.
         var stalledMembers = sample.Stalled.Where(process => sample.Members.Contains(process.Name, StringComparer.Ordinal));
         var processes = sample.Nodes.Select(node => (node.Name, node.Start)).Concat(stalledMembers);
-        foreach (var (name, start) in processes.Where(process => _absences.GetValueOrDefault(process.Name)?.Start != process.Start))
-            _absences[name] = new Absence(start);
-
         var inside = Inside(sample).Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
+        foreach (var (name, start) in processes.Where(process => _absences.GetValueOrDefault(process.Name)?.Start != process.Start))
+            _absences[name] = new Absence(start) { EarlierSeconds = SecondsOf(name) };
+
         foreach (var (name, absence) in _absences)
         {
+            if (inside.Count > 0)
+                absence.EarlierSeconds = 0;
+
             if (!inside.Contains(name))
             {
                 absence.Seconds += sample.At - _sampledAt;
@@ -34,7 +37,7 @@ internal sealed class MajorityAbsences
         _sampledAt = sample.At;
     }
 
-    public double SecondsOf(string node) => _absences.GetValueOrDefault(node)?.Seconds ?? 0;
+    public double SecondsOf(string node) => _absences.TryGetValue(node, out var absence) ? absence.EarlierSeconds + absence.Seconds : 0;
 
     /// <summary>If majorities overlap, only the nodes in all of them are inside, because the product may choose any one.</summary>
     private static IEnumerable<NodeSample> Inside(ClusterSample sample)
@@ -57,6 +60,9 @@ internal sealed class MajorityAbsences
         public int Start => start;
 
         public double Seconds { get; set; }
+
+        /// <summary>The absence before this start. It counts only until there is a connected majority again.</summary>
+        public double EarlierSeconds { get; set; }
 
         public double EndedAt { get; set; }
     }
