@@ -141,7 +141,10 @@ public sealed partial class OffScriptSpec : IAsyncDisposable
         await _user.TypeAsync(Presenter.Up("3"));
         var page = await OpenAsync(browser);
         await FollowSuggestionsAsync(page);
+        await _user.TypeAsync("pbm autoscale submit -i mine -g mine -c 1");
+        await ShowsAsync(page, "#steps [data-kind=request]:has-text('mine')");
         var ownGroups = await DesiredSizesAsync();
+        Assert.False(await _user.PressAsync("story/new-id"));
         var other = await OpenAsync(browser);
         var random = new Random(WalkSeed);
         var caption = await AgreedCaptionAsync(page, other);

@@ -16,7 +16,8 @@ const names = { policies: [{ id: 'p', name: 'up' }], attempts: [] };
 function captionOf(activities, entries, statuses, more) {
   const servers = statuses.map((status, i) => ({ id: `srv-00000${i + 1}`, status }));
   const steps = stepsOfGroup(activities, entries, names);
-  return narrateGroup({ name: 'shop', desired: activities.at(-1).to, status: 'active', servers, steps, canBreak: true, ...more });
+  const desired = activities.at(-1).to;
+  return narrateGroup({ name: 'shop', least: 2, desired, status: 'active', servers, steps, canBreak: true, ...more });
 }
 
 test('the real size follows the ledger, and leaves out a failed server but not one that is only listed late', () => {
@@ -67,4 +68,10 @@ test('a cause has a time to converge only if the real size reached the desired o
 
   assert.deepEqual([Infinity, 500].map(until => convergenceMs(0, until, desired, real, [])), [800, undefined]);
   assert.equal(convergenceMs(0, Infinity, desired, real, [{ at: 1200, kind: 'converged' }]), 1200);
+});
+
+test('a removal is suggested after a recovery only if the group is above its minimum', () => {
+  const entries = ledger([1, 'created', 'a'], [2, 'faulted', 'a', 'error']);
+  const nextOf = least => captionOf([created], entries, ['ACTIVE', 'ACTIVE'], { least }).next;
+  assert.deepEqual([0, 2].map(nextOf), ['Remove two', 'Add two']);
 });

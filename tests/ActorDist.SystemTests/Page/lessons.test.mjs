@@ -5,7 +5,7 @@ import { load } from './served.mjs';
 
 const { narrateLock } = await load('lockcaption.js');
 const { adviseOn, sidesOf } = await load('sides.js');
-const { StaleReads } = await load('stalereads.js');
+const { StaleReads, versionIn } = await load('stalereads.js');
 const { narrateStores } = await load('storescaption.js');
 const { narrateText } = await load('textcaption.js');
 const { narrateTransfer } = await load('transfercaption.js');
@@ -41,13 +41,30 @@ test('a lesson never suggests a partition that is impossible or would lose the m
   assert.match(advise({ hasFaults: false }).fact, /do not allow injected faults$/);
 });
 
-test('a read is stale only if an acknowledged write has replaced what it returns', () => {
+test('a read is stale only if it is older than an acknowledged write, whatever its value', () => {
+  const object = (value, writtenAt) => versionIn.quorum({ status: 200, body: { siblings: [{ value, writtenAt }] } });
+  const missing = versionIn.quorum({ status: 404 });
   const reads = new StaleReads();
-  assert.equal(reads.isStale(undefined), false);
-  reads.acknowledge('old');
-  assert.deepEqual([undefined, 'old', 'foreign'].map(value => reads.isStale(value)), [true, false, false]);
-  reads.acknowledge('new');
-  assert.deepEqual(['old', 'new'].map(value => reads.isStale(value)), [true, false]);
+  assert.equal(reads.isStale(object('red', '1799000000000+0')), undefined);
+
+  reads.acknowledge(object('red', '1799000000000+0'));
+  reads.acknowledge(object('green', '1799000000000+1'));
+
+  const versions = [missing, object('red', '1799000000000+0'), object('green', '1799000000000+1'), object('red', '1799000000001+0')];
+  assert.deepEqual(versions.map(version => reads.isStale(version)), [true, true, false, false]);
+  assert.deepEqual(versionIn.register({ status: 200, text: 'red', headers: new Headers({ ETag: '"7"' }) }), { value: 'red', order: 7 });
+});
+
+test('two stores with different values are not called hard to tell apart', () => {
+  const factOf = value => narrateStores(
+    { kind: 'read', node: 'n3', cutOff: [], register: { outcome: 'done', value: 'red' }, quorum: { outcome: 'done', value } }, whole).fact;
+  assert.match(factOf('red'), /hard to tell apart$/);
+  assert.match(factOf('green'), /only one of them$/);
+});
+
+test('a lease that ran out without a stall is explained', () => {
+  const bob = { name: 'Bob', belief: 'idle' };
+  assert.match(narrateLock({ ada: { name: 'Ada', belief: 'idle', token: 1 }, bob }).fact, /^Ada’s lease has run out/);
 });
 
 test('the two stores are contrasted only if their answers differed', () => {

@@ -9,6 +9,8 @@ const { buttonsOf, errorOf } = await load('storybuttons.js');
 const { mergeSteps } = await load('steps.js');
 
 const removal = (at, id, outcome) => ({ at, endedAt: at + 1, id, group: 'web', change: -2, via: 'n1', ranOn: 'n2', shard: '7', outcome });
+/** The story's first request, which makes web its group. */
+const fill = { ...removal(1, 'add-1', 'executed'), change: 6 };
 
 /** `deletions` has the time of each server's deletion in the cloud. `change` is the cluster's change at the time 50. */
 function runOf(attempts, deletions, change = {}, seconds = []) {
@@ -28,9 +30,15 @@ function captionOf(run) {
 const caption = (...run) => captionOf(runOf(...run));
 
 test('a retry that removes nothing more leads to the last button', () => {
-  const { fact, next } = caption([removal(10, 'a', 'executed'), removal(20, 'a', 'repeat')], [12, 12]);
+  const { fact, next } = caption([fill, removal(10, 'a', 'executed'), removal(20, 'a', 'repeat')], [12, 12]);
   assert.equal(fact, 'n2 recognized the ID a, and the cloud has deleted 2 servers in all');
   assert.equal(next, 'Retry with a new ID');
+});
+
+test('a new ID is neither suggested nor possible for a group of the user', () => {
+  const run = runOf([fill, ...['executed', 'repeat'].map((outcome, i) => ({ ...removal(10 + 10 * i, 'a', outcome), group: 'mine' }))], []);
+  assert.equal(captionOf(run).next, 'Remove two');
+  assert.deepEqual(buttonsOf(run).filter(({ isEnabled }) => !isEnabled).map(({ name }) => name), ['new-id']);
 });
 
 test('a retry that removes two more is not told as a success, whatever the node answers', () => {
@@ -47,12 +55,12 @@ test('a retry is not blamed for the deletions of a later request', () => {
 });
 
 test('a retry is not blamed for the late deletions of an earlier request', () => {
-  const { next } = caption([removal(10, 'a', 'executed'), removal(20, 'b', 'executed'), removal(30, 'b', 'repeat')], [22, 22, 24, 24]);
+  const { next } = caption([fill, removal(10, 'a', 'executed'), removal(20, 'b', 'executed'), removal(30, 'b', 'repeat')], [22, 22, 24, 24]);
   assert.equal(next, 'Retry with a new ID');
 });
 
 test('a retry is not blamed for servers that were deleted before its request', () => {
-  const { next } = caption([removal(10, 'a', 'executed'), removal(20, 'a', 'repeat')], [5, 12, 12]);
+  const { next } = caption([fill, removal(10, 'a', 'executed'), removal(20, 'a', 'repeat')], [5, 12, 12]);
   assert.equal(next, 'Retry with a new ID');
 });
 
@@ -75,7 +83,7 @@ test('a request is not credited with the deletions of another group', () => {
 });
 
 test('no button works while the drawing is rewound', () => {
-  const run = runOf([removal(10, 'a', 'executed')], [12, 12]);
+  const run = runOf([fill, removal(10, 'a', 'executed')], [12, 12]);
   assert.deepEqual(buttonsOf(run, true).map(({ isEnabled }) => isEnabled), [true, true, true, true]);
   assert.deepEqual(buttonsOf(run, false).map(({ isEnabled }) => isEnabled), [false, false, false, false]);
 });

@@ -15,10 +15,10 @@ const shapes = [[1, 1], [2, 1], [3, 3], [4, 3], [4, 4], [5, 5], [5, 3]];
 
 /** Each statement that a caption can make, and its check against the model. */
 const claims = [
-  [/(n\d) (?:now )?owns (id-\d+)/g, (world, node, id) => world.owners[world.shardOf(id)] === node && world.states[node] !== 'dead'],
-  [/(id-\d+) has no owner yet/g, (world, id) => world.states[world.owners[world.shardOf(id)]] === 'dead'],
+  [/(n\d) (?:now )?owns (remove-\d+)/g, (world, node, id) => world.owners[world.shardOf(id)] === node && world.states[node] !== 'dead'],
+  [/(remove-\d+) has no owner yet/g, (world, id) => world.states[world.owners[world.shardOf(id)]] === 'dead'],
   [/(n\d) expected a long wait and bypassed the owner (n\d)/g, (world, node, owner) => isLatest(world, node, true) && node !== owner],
-  [/(n\d) (?:executed|recognized|completed|owns id-\d+ and executed)/g, (world, node) => isLatest(world, node, false)],
+  [/(n\d) (?:executed|recognized|completed|owns remove-\d+ and executed)/g, (world, node) => isLatest(world, node, false)],
   [/((?:n\d, )*n\d) (?:is|are) (dead|paused|starting|joining|unreachable)/g, (world, nodes, state) =>
     nodes.split(', ').every(node => world.states[node] === state)],
   [/((?:n\d, )*n\d) (?:is|are) cut off from the majority/g, (world, nodes) =>

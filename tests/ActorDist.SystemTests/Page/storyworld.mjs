@@ -109,7 +109,7 @@ export class World {
 
   #runs(name) { return !['dead', 'paused'].includes(this.states[name]); }
 
-  #newId() { return `id-${++this.#ids}`; }
+  #newId() { return `remove-${++this.#ids}`; }
 
   #repair() {
     this.links = {};

@@ -74,6 +74,16 @@ test('each write and fault of a user is listed once, and no internal register is
   assert.deepEqual(userActionsOf(events).map(({ at }) => at), [3, 5, 9000]);
 });
 
+test('an ended session is one action, and opening an editor is none', () => {
+  const released = (at, detail) => ({ at, kind: 'recipe-released', node: 'n1', subject: 'lock/a', detail });
+  const changed = (at, detail) => ({ at, kind: 'crdt-changed', node: 'n1', subject: 'text/a', detail });
+  const events = [
+    released(1, 'session 7 has ended'), released(9000, 'session 7 has ended'), released(9001, 'session 8 has ended'),
+    changed(9002, 'create, majority'), changed(9003, 'edit, local'),
+  ];
+  assert.deepEqual(userActionsOf(events).map(({ at }) => at), [1, 9001, 9003]);
+});
+
 test('a button acts once for a double click, a press while it is busy, or an incomplete form', async () => {
   let isValid = true;
   const button = { type: 'submit', form: { reportValidity: () => isValid } };

@@ -7,6 +7,8 @@
  * `original` is the ID of the request that this one repeats under a new ID.
  */
 
+const storyId = /^(add|remove)-\d+$/;
+
 /** The attempts as they were at a time. @param {Attempt[]} attempts @param {number} time @returns {Attempt[]} */
 export function attemptsAt(attempts, time) {
   const open = { outcome: undefined, ranOn: undefined, bypassedOwner: false, rejection: undefined };
@@ -19,6 +21,9 @@ export const describeChange = ({ group, change }) => `${group} ${change < 0 ? 'â
 
 /** Whether an earlier attempt had the same ID. @param {Attempt} attempt @param {Attempt[]} attempts */
 export const isRetry = ({ id, at }, attempts) => attempts.some(other => other.id === id && other.at < at);
+
+/** Whether the story's buttons have used the attempt's group. @param {Attempt} attempt @param {Attempt[]} attempts */
+export const isForStoryGroup = ({ group }, attempts) => attempts.some(other => other.group === group && storyId.test(other.id));
 
 /** @param {Attempt[]} attempts @returns {import('./steps.js').Step[]} */
 export function stepsOfAttempts(attempts) {

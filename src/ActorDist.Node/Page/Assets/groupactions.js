@@ -9,6 +9,9 @@ import { newKeyHeader } from './retries.js';
 /** Groups from this page get their own tenant, so that the Cluster view's story never uses one. */
 export const demoTenant = demoPrefix.slice(0, -1);
 
+export const longestName = 256;
+const longestBalancerId = 36;
+
 const examplePolicies = [
   { name: 'grow 50%', type: 'webhook', cooldown: 10, changePercent: 50 },
   { name: 'shrink to 2', type: 'webhook', cooldown: 10, desiredCapacity: 2 },
@@ -16,11 +19,12 @@ const examplePolicies = [
 
 /** @param {string} name */
 export function createGroup(name) {
+  const loadBalancerId = name.replace(/[^\w.-]/g, '-').slice(0, longestBalancerId);
   return call('POST', `/v1.0/${demoTenant}/groups`, {
     groupConfiguration: { name, cooldown: 0, minEntities: 2, maxEntities: 10 },
     launchConfiguration: {
       type: 'launch_server',
-      args: { server: { flavorRef: 'small', imageRef: 'base' }, loadBalancers: [{ loadBalancerId: name, port: 80 }] },
+      args: { server: { flavorRef: 'small', imageRef: 'base' }, loadBalancers: [{ loadBalancerId, port: 80 }] },
     },
     scalingPolicies: examplePolicies,
   }, newKeyHeader());

@@ -7,6 +7,7 @@ import { serversOf, shortId } from './grouprecord.js';
  * @typedef {object} GroupPicture
  * @property {string} name
  * @property {number} desired
+ * @property {number} least its minimum size
  * @property {string} status active, converging, paused, error or deleting
  * @property {string | null} [problem] the group's error, or why it stays at another size
  * @property {import('./fleet.js').Server[]} servers
@@ -29,7 +30,7 @@ export function narrateGroup(group) {
     const fact = 'A scaling group has a desired size, and the autoscaler creates and deletes servers to match it';
     return { fact, next: groupLabels.create };
   }
-  const { name, desired, status, problem, servers, steps } = group;
+  const { name, desired, least, status, problem, servers, steps } = group;
   if (status === 'paused') return { fact: `${name} is paused, so the autoscaler changes nothing until it is resumed` };
   if (status === 'deleting') return { fact: `${name} is being deleted, and has ${serversOf(servers.length)} left` };
   if (problem) return { fact: `${name} has a problem: ${problem.replace(/\.$/, '')}` };
@@ -44,9 +45,10 @@ export function narrateGroup(group) {
   const opening = cause ? capitalizeCause(cause) : `${name} has a desired size of ${desired}`;
   const isConverged = running === desired && servers.length === desired;
   if (!isConverged) return { fact: `${opening}. The autoscaler is converging: ${describeProgress(servers, running, desired)}` };
-  if (cause?.outcome === 'refused') return { fact: opening, next: desired > 2 ? groupLabels.remove : groupLabels.add };
+  const resize = desired > least ? groupLabels.remove : groupLabels.add;
+  if (cause?.outcome === 'refused') return { fact: opening, next: resize };
   if (cause?.kind === 'failed' || cause?.kind === 'removed') {
-    return { fact: `${opening}. The desired size was still ${desired}, so the autoscaler restored it`, next: groupLabels.remove };
+    return { fact: `${opening}. The desired size was still ${desired}, so the autoscaler restored it`, next: resize };
   }
   return { fact: `${opening}, and the group now runs ${serversOf(running)}`, next: nextAfter(cause, group) };
 }

@@ -16,7 +16,8 @@ const harmlessFaults = ['stuck', 'listed-late', 'twice', 'refused', 'half-delete
 /** @type {Record<string, string>} */
 const rejections = {
   CooldownNotMet: 'was rejected, because the cooldown has not passed', Paused: 'was rejected, because the group is paused',
-  NoChange: 'changed nothing', MetricMissing: 'was rejected, because it needs a metric', Superseded: 'was skipped',
+  NoChange: 'changed nothing, because the group is at that size or at its limit',
+  MetricMissing: 'was rejected, because it needs a metric', Superseded: 'was skipped',
 };
 /** @type {Record<string, string>} */
 const triggers = { PolicyExecuted: 'policy', WebhookExecuted: 'webhook', ScheduleFired: 'schedule' };

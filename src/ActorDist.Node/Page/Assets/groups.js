@@ -1,7 +1,7 @@
 import { call, reasonOf } from './call.js';
 import { isConfirmed } from './faults.js';
 import { drawServers } from './fleet.js';
-import { addPolicies, breakServer, converge, createGroup, demoTenant, replaceServer, resize, runPolicy } from './groupactions.js';
+import { addPolicies, breakServer, converge, createGroup, demoTenant, longestName, replaceServer, resize, runPolicy } from './groupactions.js';
 import { groupLabels, narrateGroup } from './groupcaption.js';
 import { drawGroupChart } from './groupchart.js';
 import { drawGroupTable, groupFragment, tenantOf } from './grouptable.js';
@@ -50,7 +50,7 @@ export class AutoscalingView {
     const watch = this.#watch?.key === row?.group && this.#watch?.isLoaded ? this.#watch : undefined;
     const record = row && watch?.record(this.#attemptsFor(row));
     const picture = row && watch && record && {
-      name: shorten(row.name, 24), desired: watch.desired, status: row.status,
+      name: shorten(row.name, 24), desired: watch.desired, least: row.least, status: row.status,
       problem: row.error ?? (row.status === 'active' ? row.note : null),
       servers: watch.servers, steps: record.steps, hasPolicies: watch.policies.length > 0, canBreak: watch.isFromCloud,
     };
@@ -145,7 +145,10 @@ export class AutoscalingView {
     };
     return h('div', { class: 'group' },
       this.#presses.draw({ id: 'group-create', label: groupLabels.create, isEnabled, run: () => this.#create(name) }, next),
-      h('input', { id: 'group-name', 'aria-label': 'New group’s name', placeholder: this.#freeName, value: this.#typedName, oninput }));
+      h('input', {
+        id: 'group-name', 'aria-label': 'New group’s name', maxlength: longestName, placeholder: this.#freeName, value: this.#typedName,
+        oninput,
+      }));
   }
 
   /** @param {string} name */

@@ -42,6 +42,9 @@ export function narrateLock({ ada, bob, holder, write, failure }) {
 
   const waiting = [ada, bob].find(({ belief }) => belief === 'waiting');
   if (waiting && ada.belief !== 'holding') return { fact: `${waiting.name} waits for the lock, which ${holder ?? 'another client'} holds` };
+  if (ada.belief !== 'holding' && ada.token !== undefined) {
+    return { fact: 'Ada’s lease has run out. The page renews it only while this lesson is shown', next: lockLabel(ada) };
+  }
   if (ada.belief !== 'holding') {
     return { fact: 'Ada and Bob share a file. A lock should let only one of them write to it at a time', next: lockLabel(ada) };
   }

@@ -1,4 +1,4 @@
-import { isRetry } from './attempts.js';
+import { isForStoryGroup, isRetry } from './attempts.js';
 import { shorten } from './layers.js';
 import { removalsFrom } from './removals.js';
 import { isAbsent } from './ring.js';
@@ -76,14 +76,14 @@ function narrateAnswer(attempt, attempts, removals, owner) {
   const { deleted, requests } = removals;
   const id = idOf(attempt);
   const subject = bypassedOwner ? 'it' : ranOn;
-  if (outcome === 'repeat' || isRetry(attempt, attempts)) return narrateRetry(attempt, `${subject}`, removals);
+  if (outcome === 'repeat' || isRetry(attempt, attempts)) return narrateRetry(attempt, attempts, `${subject}`, removals);
   if (original) {
     const hasOneCustomer = requests.every(each => (each.original ?? each.id) === original);
     const isTooMany = hasOneCustomer && deleted > Math.abs(change);
     const total = isTooMany ? `: the cloud has deleted ${serversOf(deleted)}, where the customer asked for ${-change}` : '';
     return { fact: `${subject} executed ${id}, because a new ID makes it a new request${total}`, next: 'Repair' };
   }
-  if (change >= 0) return { fact: `${subject} executed ${id}, which asks the cloud for ${change} more`, next: 'Remove two' };
+  if (change >= 0) return { fact: `${subject} executed ${id}, which asks for ${serversOf(change)} more`, next: 'Remove two' };
 
   const isOwner = !bypassedOwner && owner === ranOn;
   const deed = isOwner ? `${ranOn} owns ${id} and executed it` : `${subject} executed ${id}`;
@@ -95,16 +95,16 @@ function narrateAnswer(attempt, attempts, removals, owner) {
 
 /**
  * The count comes from the cloud, so it would also show a cluster that repeats requests.
- * @param {Attempt} attempt @param {string} subject @param {Removals} removals @returns {Narration}
+ * @param {Attempt} attempt @param {Attempt[]} attempts @param {string} subject @param {Removals} removals @returns {Narration}
  */
-function narrateRetry(attempt, subject, removals) {
+function narrateRetry(attempt, attempts, subject, removals) {
   const { deleted, requested } = removals;
   const deed = `${subject} ${attempt.outcome === 'repeat' ? 'recognized the ID' : 'completed the retry of'} ${idOf(attempt)}`;
   if (deleted > requested) {
     return { fact: `${deed}, but the cloud has deleted ${serversOf(deleted)}, where the customer asked for ${requested}` };
   }
   const total = deleted > 0 ? `, and the cloud has deleted ${serversOf(deleted)} in all${describeCauses(removals)}` : '';
-  return { fact: deed + total, next: 'Retry with a new ID' };
+  return { fact: deed + total, next: isForStoryGroup(attempt, attempts) ? 'Retry with a new ID' : 'Remove two' };
 }
 
 /** @param {Removals} removals */

@@ -56,6 +56,7 @@ export function narrateStores(last, sides) {
   if (isCut) return { fact: `${fact}, because ${last.node} is with the majority`, next: readLabel(sides.far) };
   if (quorum.isStale) return { fact: `${fact}. The read also repairs that copy`, next: readLabel(sides.far) };
   if (last.kind === 'write') return { fact, next: cutLabel(sides) };
+  if (register.value !== quorum.value) return { fact: `${fact}. A write has reached only one of them`, next: writeLabel(sides.near) };
   return { fact: `${fact}. Without a partition, the two stores are hard to tell apart`, next: writeLabel(sides.near) };
 }
 

@@ -2,7 +2,7 @@ import { callUntilAnswered, isUnanswered, reasonOf } from './call.js';
 import { demoPrefix } from './demokeys.js';
 import { drawTile, readCopy } from './lessonparts.js';
 import { h } from './render.js';
-import { StaleReads } from './stalereads.js';
+import { StaleReads, versionIn } from './stalereads.js';
 import { describeStoreAnswer, readLabel, writeLabel, narrateStores } from './storescaption.js';
 
 // The lesson on consistency and availability: each operation goes to a register and to an object of the quorum store.
@@ -60,7 +60,7 @@ export class StoresLesson {
 
   drawPanel() {
     return [h('div', { class: 'tiles' }, stores.map(store =>
-      drawTile({ id: `answer-${store}`, title: titles[store], ...summarize(this.#last, this.#last?.[store], rules[store]) })))];
+      drawTile({ id: `answer-${store}`, title: titles[store], ...summarize(this.#last, store) })))];
   }
 
   /** @param {StoreOperation['kind']} kind @param {string} node @param {Sides} sides */
@@ -71,6 +71,7 @@ export class StoresLesson {
     this.#last = operation;
     // With a copy on every replica, the lesson works at any node of a larger cluster.
     const quorums = new URLSearchParams({ n: String(replicas.length), [kind === 'read' ? 'r' : 'w']: '1', sloppy: 'on' });
+    if (kind === 'write') quorums.set('return-body', 'true');
     const paths = { register: `registers/${key}`, quorum: `quorum/lww/${key}?${quorums}` };
     await Promise.all(stores.map(async store => {
       const answer = await this.#send(store, `${this.#bench.baseOf(node)}/v1/${paths[store]}`, value);
@@ -84,23 +85,27 @@ export class StoresLesson {
   async #send(store, url, written) {
     const began = performance.now();
     const isRead = written === undefined;
-    const reply = await callUntilAnswered(isRead ? 'GET' : 'PUT', url, written);
+    // The quorum store gives the time of a write only in JSON.
+    const headers = { Accept: store === 'quorum' ? 'application/json' : '*/*' };
+    const reply = await callUntilAnswered(isRead ? 'GET' : 'PUT', url, written, headers);
     const ms = performance.now() - began;
     const isMissing = isRead && reply.status === 404;
     if (reply.outcome !== 'done' && !isMissing) {
       return { outcome: reply.outcome, reason: reasonOf(reply), isSilent: isUnanswered(reply), ms };
     }
+    const version = versionIn[store](reply);
     if (!isRead) {
-      this.#staleReads[store].acknowledge(written);
+      this.#staleReads[store].acknowledge(version);
       return { outcome: 'done', value: written, ms };
     }
-    const value = isMissing ? undefined : reply.text;
-    return { outcome: 'done', value, isStale: this.#staleReads[store].isStale(value), ms };
+    return { outcome: 'done', value: version.value, isStale: this.#staleReads[store].isStale(version), ms };
   }
 }
 
-/** @param {StoreOperation | undefined} operation @param {StoreAnswer | undefined} answer @param {string} rule */
-function summarize(operation, answer, rule) {
+/** @param {StoreOperation | undefined} operation @param {typeof stores[number]} store */
+function summarize(operation, store) {
+  const rule = rules[store];
+  const answer = operation?.[store];
   if (!operation) return { value: '–', note: rule };
   if (!answer) return { value: 'waiting …', note: rule };
   const took = answer.ms < 1000 ? `${Math.round(answer.ms)} ms` : `${(answer.ms / 1000).toFixed(1)} s`;
@@ -109,5 +114,7 @@ function summarize(operation, answer, rule) {
   if (answer.outcome === 'failed') return { value: '✕ refused', note: `After ${took}, ${answer.reason}.`, look: 'bad' };
   const value = answer.value ?? 'no value';
   if (answer.isStale) return { value: `${value} (stale)`, note: `Read in ${took}, but a later write was acknowledged.`, look: 'warn' };
+  const mayBeStale = store === 'quorum' && operation.kind === 'read' && answer.isStale === undefined;
+  if (mayBeStale) return { value, note: `Read in ${took} from one replica, which may have missed a write.` };
   return { value, note: `${operation.kind === 'read' ? 'Read' : 'Written'} in ${took}. ${rule}`, look: 'good' };
 }

@@ -1,3 +1,4 @@
+import { isForStoryGroup } from './attempts.js';
 import { faultsOf } from './condition.js';
 import { isAbsent } from './ring.js';
 
@@ -17,9 +18,12 @@ export function buttonsOf(run, isLive = true) {
   const { states } = run.history.last;
   const owner = ownerOf(run);
   const canSend = Object.values(states).includes('up');
-  const canResend = canSend && Boolean(run.attempts.at(-1)?.shard);
+  const latest = run.attempts.at(-1);
+  const canResend = canSend && Boolean(latest?.shard);
+  // A new ID changes the group again, so it is never offered for a group of the user's.
+  const canRepeat = canResend && latest !== undefined && isForStoryGroup(latest, run.attempts);
   /** @type {Record<string, boolean>} */
-  const isPossible = { remove: canSend, kill: owner !== undefined && !isAbsent(states[owner]), retry: canResend, 'new-id': canResend };
+  const isPossible = { remove: canSend, kill: owner !== undefined && !isAbsent(states[owner]), retry: canResend, 'new-id': canRepeat };
   const running = run.press?.button === 'remove-and-kill' ? 'remove' : run.press?.button;
   return Object.entries(labels).map(([name, label]) =>
     ({ name, label, isEnabled: isLive && !run.isPressing && isPossible[name], isRunning: run.isPressing && name === running }));

@@ -16,6 +16,8 @@ export class TextLesson {
   usesPartition = true;
   #hasDiverged = false;
   #wasCut = false;
+  /** The text that the latest merge gave. @type {string | undefined} */
+  #merged;
   #bench;
 
   /** @param {Bench} bench */
@@ -30,6 +32,11 @@ export class TextLesson {
     if (isCut && !this.#wasCut) this.#hasDiverged = false;
     if (isCut && new Set(texts).size > 1) this.#hasDiverged = true;
     this.#wasCut = isCut;
+
+    // An edit after the merge ends the story of that partition.
+    if (isCut) this.#merged = undefined;
+    else if (this.#hasDiverged && new Set(texts).size === 1) this.#merged ??= texts[0];
+    if (this.#merged !== undefined && texts.some(text => text !== this.#merged)) this.#hasDiverged = false;
     return narrateText(texts, this.#hasDiverged, sides);
   }
 

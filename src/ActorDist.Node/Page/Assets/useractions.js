@@ -13,7 +13,8 @@ export function describeUserAction({ kind, node, subject, to, detail }) {
   switch (kind) {
     case 'request-answered': return `${node} answered the scaling request${note}`;
     case 'register-chosen': return subject.startsWith(userRegisters) && detail !== unwritten ? `a majority stored the write${note}` : undefined;
-    case 'crdt-changed': return `${node} updated the CRDT${note}`;
+    // An editor creates its text whenever it opens.
+    case 'crdt-changed': return detail?.startsWith('create,') ? undefined : `${node} updated the CRDT${note}`;
     case 'recipe-granted': return `granted to a client${note}`;
     case 'recipe-released': return `released${note}`;
     case 'injected-fault': return subject === 'heal' ? 'all links were healed' : `injected ${subject}${to ? ` on ${to}` : ''}${note}`;
@@ -26,19 +27,22 @@ export function describeUserAction({ kind, node, subject, to, detail }) {
 }
 
 /**
- * One event for each action. Every node records a fault that is sent to all, and a transaction takes several rounds for one version.
+ * One event for each action. Every node records a fault that is sent to all, a transaction takes several rounds for one version, and an
+ * ended session is evicted until that is known to be done.
  * @template {ClusterEvent & { at: number }} T @param {T[]} events oldest first
  */
 export function userActionsOf(events) {
-  /** The first event of each version or fault. @type {Map<string, T>} */
+  /** The first event of each version, eviction or fault. @type {Map<string, T>} */
   const firsts = new Map();
   return events.filter(event => {
     const sentence = describeUserAction(event);
     if (sentence === undefined) return false;
-    if (event.kind !== 'register-chosen' && event.kind !== 'injected-fault') return true;
+    const isEviction = event.kind === 'recipe-released' && sentence.endsWith(' has ended');
+    const happensOnce = event.kind === 'register-chosen' || isEviction;
+    if (!happensOnce && event.kind !== 'injected-fault') return true;
     const key = `${event.subject} ${sentence}`;
     const first = firsts.get(key);
-    const isRepeat = first !== undefined && (event.kind === 'register-chosen' || event.at - first.at < repeatMs);
+    const isRepeat = first !== undefined && (happensOnce || event.at - first.at < repeatMs);
     if (!isRepeat) firsts.set(key, event);
     return !isRepeat;
   });

@@ -129,6 +129,9 @@ internal sealed class StoryButtons(ClusterRecorder recorder, ClusterButtons butt
 
     private async Task RetryWithNewIdAsync(RequestAttempt original)
     {
+        if (!original.Group.Equals(await OwnGroupAsync(), StringComparison.Ordinal))
+            throw new ClusterException($"A new ID would change your group {original.Group} again, so nothing was sent. Press Remove two.");
+
         var id = await NewIdAsync(original.Change < 0 ? "remove-" : "add-");
         recorder.Originals[id] = recorder.Originals.GetValueOrDefault(original.Id, original.Id);
         await SendAsync(RequestOf(original) with { RequestId = id });
