@@ -6,6 +6,7 @@ using ActorDist.Autoscale.Convergence.Planning;
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Monitoring;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Tests.Registers;
 using ActorDist.Core.Consensus;
@@ -158,6 +159,30 @@ public sealed class WakingSpec : IAsyncLifetime, IConsensus
 
         await Eventually.HoldsAsync(() => Woken(damaged) > 0);
         Assert.Equal(0, Woken(idle));
+    }
+
+    [Fact]
+    public async Task Reconciliation_tells_the_doctor_of_a_paused_group_without_a_mark()
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        var group = await CreateAsync("a", servers: 1);
+        await _cloud.CreateAsync(group, 1, new ServerOrder("1", "web", 1, "{}"), cancel);
+        var servers = (await _cloud.ListAsync(group, cancel)).Servers;
+        await _parts.Records.SettleAsync(group, new ConvergerOutput.Settle(1, 1, servers, [], IsConverged: true));
+        var pause = GroupCommandEncoding.Encode(new GroupCommand.Pause(CommandStamp.Of(2, Guid.NewGuid())));
+        await _leader.Consensus.ExecuteAsync(new RegisterKey(ScalingGroupStateMachine.KindName, group), pause, default);
+        using var cloud = new HttpCloud(new CloudSettings(_host.Address, TimeSpan.FromMinutes(1), 8), new CloudTraffic())
+        {
+            ClusterId = () => "ours",
+        };
+        var unmarked = new UnmarkedGroups(TimeSpan.FromMinutes(1), TimeProvider.System);
+        var monitored = new MonitoredCloud(cloud, new CloudCalls(TimeProvider.System), unmarked);
+
+        System.ActorOf(ReconciliationWalk.Props(_parts with { Cloud = monitored }, _region));
+
+        await Eventually.HoldsAsync(() => unmarked.Findings().Count > 0);
+        Assert.Contains(group, unmarked.Findings()[0].Message, StringComparison.Ordinal);
+        Assert.Equal(0, Woken(group));
     }
 
     [Fact]

@@ -69,11 +69,17 @@ internal sealed class ReconciliationWalk : ReceiveActor, IWithTimers
     {
         try
         {
-            if ((await _parts.Records.ReadAsync(group)).Goal is not { Schedules.Count: 0 } goal)
+            if ((await _parts.Records.ReadAsync(group)).Goal is not { } goal)
+                return false;
+            using var bound = CloudErrors.Bound(_parts.Settings.HealInterval, CancellationToken.None);
+
+            // No owner lists a paused group, but the doctor must learn whether its servers have the cluster's mark.
+            if (goal is { IsPaused: true, IsHeld: false, Servers.Count: > 0 })
+                await _parts.Cloud.ListAsync(group, bound.Token);
+            if (goal.Schedules.Count > 0)
                 return false;
             if (goal.IsPaused || goal.IsDirty || goal.HasErrors)
                 return goal.IsPaused;
-            using var bound = CloudErrors.Bound(_parts.Settings.HealInterval, CancellationToken.None);
             var listing = await _parts.Cloud.ListAsync(group, bound.Token);
             var nowMs = listing.AtMs ?? _parts.Time.GetUtcNow().ToUnixTimeMilliseconds();
             return listing is { Error: null, OtherOwner: null }
