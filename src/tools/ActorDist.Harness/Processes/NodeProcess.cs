@@ -30,7 +30,7 @@ internal sealed class NodeProcess : OwnedProcess
     /// <summary>Whether the program with the broken nodes exists. Only a source checkout builds it.</summary>
     public static bool HasMutants => File.Exists(MutantExecutable);
 
-    private string CopyOfDisk => DataFolder + ".copy";
+    public string CopyOfDisk => DataFolder + ".copy";
 
     /// <summary>Where it listens.</summary>
     public NodeSpec Spec { get; }
