@@ -130,6 +130,11 @@ internal sealed class SampleApplication : IDisposable
             }
         }
 
+        sealed class Echo : UntypedActor
+        {
+            protected override void OnReceive(object message) => Sender.Tell(message);
+        }
+
         sealed class Fragile : UntypedActor
         {
             protected override void OnReceive(object message) => throw new InvalidOperationException("It was poisoned.");
