@@ -8,6 +8,7 @@ internal sealed record JoinAdvice(string Reason, string Remedy)
 {
     private const int MaxListedSeeds = 10;
     private const string Bootstrap = "akka.management.cluster.bootstrap";
+    private const string PassiveConnections = "akka.remote.use-passive-connections";
 
     /// <summary>For an ActorDist node that finds its peers through DNS or Kubernetes.</summary>
     public static JoinAdvice OfDiscovery { get; } = new(
@@ -22,9 +23,12 @@ internal sealed record JoinAdvice(string Reason, string Remedy)
         // Cluster Bootstrap does nothing if there are seed nodes.
         if (config.GetStringList("akka.cluster.seed-nodes", []) is { Count: > 0 } seeds)
         {
-            return new JoinAdvice(
-                $"Not in a cluster: no seed node has accepted this node. The seeds are {List([.. seeds])}.",
-                "Check that a seed is running and has joined, and that its address and actor system name match exactly.");
+            var remedy = "Check that a seed is running and has joined, and that its address and actor system name match exactly.";
+
+            // If two nodes connect to each other at once, Akka can leave the connection with the seed's replies unread.
+            if (config.GetBoolean(PassiveConnections))
+                remedy += $" If a seed logs this node's InitJoin, its replies are lost: restart this node with {PassiveConnections} = off.";
+            return new JoinAdvice($"Not in a cluster: no seed node has accepted this node. The seeds are {List([.. seeds])}.", remedy);
         }
 
         if (config.HasPath(Bootstrap))

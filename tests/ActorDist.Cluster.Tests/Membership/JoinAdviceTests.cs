@@ -18,4 +18,15 @@ public sealed class JoinAdviceTests
     [InlineData("akka.cluster.seed-nodes = []", "neither seed nodes nor Cluster Bootstrap")]
     public void Join_advice_depends_on_the_seed_and_bootstrap_settings(string settings, string expected) =>
         Assert.Contains(expected, JoinAdvice.Of(ConfigurationFactory.ParseString(settings)).Reason, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("on", true)]
+    [InlineData("off", false)]
+    public void Lost_replies_are_suggested_as_a_cause_only_with_passive_connections(string passive, bool isSuggested)
+    {
+        var config = ConfigurationFactory.ParseString(
+            $"akka.cluster.seed-nodes = [\"akka.tcp://a@b:1\"]\nakka.remote.use-passive-connections = {passive}");
+
+        Assert.Equal(isSuggested, JoinAdvice.Of(config).Remedy.Contains("use-passive-connections = off", StringComparison.Ordinal));
+    }
 }

@@ -10,9 +10,13 @@ namespace ActorDist.SystemTests.Page;
 [FullTier]
 public sealed class ApplicationButtonsSpec : IAsyncDisposable
 {
-    /// <summary>A busy machine must not down a node, and a pause or partition must not either until the test has looked.</summary>
+    /// <summary>
+    /// A busy machine must not down a node, and a pause or partition must not either until the test has looked. With passive connections,
+    /// a race in Akka.Remote can keep a restarted node from ever joining.
+    /// </summary>
     private const string Settings =
-        "--set akka.cluster.failure-detector.acceptable-heartbeat-pause=6s --set akka.cluster.split-brain-resolver.stable-after=10s";
+        "--set akka.cluster.failure-detector.acceptable-heartbeat-pause=6s --set akka.cluster.split-brain-resolver.stable-after=10s "
+        + "--set akka.remote.use-passive-connections=off";
 
     private readonly Presenter _user = new();
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });

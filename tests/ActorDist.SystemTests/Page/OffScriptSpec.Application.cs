@@ -11,8 +11,10 @@ public sealed partial class OffScriptSpec
 {
     private const int ApplicationFaults = 5;
 
+    /// <summary>With passive connections, a race in Akka.Remote can keep a restarted node from ever joining.</summary>
     private const string ApplicationSettings =
-        "--set akka.cluster.failure-detector.acceptable-heartbeat-pause=6s --set akka.cluster.split-brain-resolver.stable-after=7s";
+        "--set akka.cluster.failure-detector.acceptable-heartbeat-pause=6s --set akka.cluster.split-brain-resolver.stable-after=7s "
+        + "--set akka.remote.use-passive-connections=off";
 
     /// <summary><c>appwalk.test.mjs</c> tries many more sequences on a model of the cluster.</summary>
     [Fact]
