@@ -123,7 +123,7 @@ public sealed class ApplicationShapesSpec : IAsyncDisposable
         await page.ClickAsync("#more-faults summary");
         await page.SelectOptionAsync("#fault-to", "cache");
         await page.ClickAsync("#fault-cut");
-        await Browser.ShowsAsync(page, "the cut", "() => document.body.innerText.includes('cache and n1; now press Heal')");
+        await Browser.ShowsAsync(page, "the cut", "() => document.body.innerText.includes('n1 and cache is cut; now press Heal')");
 
         Assert.Contains("n1 -> cache cut", await _user.TypeAsync("cluster.sh status"), StringComparison.Ordinal);
         await Browser.PictureAsync(page, "application-groups");

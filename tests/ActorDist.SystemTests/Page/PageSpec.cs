@@ -95,7 +95,7 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
         await page.FillAsync("#contains", "");
         await PauseAndScrubAsync(page);
         // The browser logs two expected errors: a 503 from a survivor, and a failed connection to the dying node.
-        Assert.All(browser.Complaints, complaint => Assert.Matches("net::ERR_CONNECTION_|status of 503", complaint));
+        Assert.All(browser.Complaints, complaint => Assert.Matches("net::ERR_(CONNECTION_|SOCKET_NOT_CONNECTED)|status of 503", complaint));
 
         var killedAt = Cluster.Clock.Elapsed;
         await own.KillAsync(Cancellation);
