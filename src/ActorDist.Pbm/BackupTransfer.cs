@@ -109,7 +109,15 @@ internal sealed class BackupTransfer(PbmConnection connection, IReadOnlyList<str
     /// <summary>Runs a check or restore. If only this machine has the file, the node gets it for the duration of the command.</summary>
     private async IAsyncEnumerable<PbmFrames.Incoming> RunWithFileAsync([EnumeratorCancellation] CancellationToken cancel)
     {
-        var lends = NodeOffers("list") && !await IsOnNodeAsync(cancel);
+        var isOnNode = NodeOffers("list") && await IsOnNodeAsync(cancel);
+        if (isOnNode && !await EqualsNodeFileAsync(cancel))
+        {
+            throw new IOException(
+                $"{connection.Hello.Node} has another file named {Path.GetFileName(path)}, so nothing was done. "
+                + $"To use {path}, rename it. To use the node's file, run this in another folder.");
+        }
+
+        var lends = NodeOffers("list") && !isOnNode;
         if (lends)
         {
             await foreach (var progress in UploadAsync(cancel).Where(response => response.Final != true))
@@ -127,6 +135,25 @@ internal sealed class BackupTransfer(PbmConnection connection, IReadOnlyList<str
     {
         var listed = DataOf(await connection.RunAsync(["backup", "list"], cancel).LastAsync(cancel));
         return listed.GetProperty("backups").EnumerateArray().Any(backup => backup.GetProperty("name").ValueEquals(Path.GetFileName(path)));
+    }
+
+    private async Task<bool> EqualsNodeFileAsync(CancellationToken cancel)
+    {
+        await using var file = File.OpenRead(path);
+        do
+        {
+            var answer = await AskAsync("download", ["--offset", Text(file.Position)], cancel);
+            if (answer.GetProperty("size").GetInt64() != file.Length)
+                return false;
+
+            var theirs = answer.GetProperty("part").GetBytesFromBase64();
+            var ours = new byte[theirs.Length];
+            await file.ReadExactlyAsync(ours, cancel);
+            if (!ours.SequenceEqual(theirs))
+                return false;
+        }
+        while (file.Position < file.Length);
+        return true;
     }
 
     private bool NodeOffers(string command) =>

@@ -74,6 +74,18 @@ public sealed class BackupTransferSpec : IAsyncLifetime
         Assert.Equal("content", await File.ReadAllTextAsync(_name, Cancel));
     }
 
+    [Theory]
+    [InlineData("check", "cont")]
+    [InlineData("check", "contend")]
+    [InlineData("restore", "contend")]
+    public async Task The_file_of_the_node_never_stands_in_for_a_different_local_one(string command, string local)
+    {
+        await PbmAsync(0, "written", "create", "-f", _name, "--keep");
+        await File.WriteAllTextAsync(_name, local, Cancel);
+
+        await PbmAsync(1, "has another file named", command, "-f", _name);
+    }
+
     [Fact]
     public async Task A_kept_file_is_listed_until_it_is_deleted()
     {
