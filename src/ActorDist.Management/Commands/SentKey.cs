@@ -5,8 +5,8 @@ namespace ActorDist.Management.Commands;
 /// <summary>Reads the text of an idempotency key, in the same way for every interface.</summary>
 internal static class SentKey
 {
-    /// <summary>How JavaScript, Java, Ruby, Lua and Go print a missing value.</summary>
-    private static readonly string[] Placeholders = ["undefined", "null", "nil", "<nil>", "NaN", "[object Object]"];
+    /// <summary>How JavaScript, Java, Ruby, Lua, C and Go print a missing value.</summary>
+    private static readonly string[] Placeholders = ["undefined", "null", "(null)", "nil", "<nil>", "<no value>", "NaN", "[object Object]"];
 
     /// <summary>Removes the double quotes of the IETF draft's form, a structured string (RFC 8941). Any other key is unchanged.</summary>
     public static string Unquoted(string key)
@@ -46,8 +46,8 @@ internal static class SentKey
 
     private static bool IsPlaceholder(string key)
     {
-        var text = Unquoted(key);
-        if (Guid.TryParse(text, out var guid))
+        var text = Unquoted(key).Trim();
+        if (Guid.TryParse(text.Replace("urn:uuid:", "", StringComparison.OrdinalIgnoreCase), out var guid))
             return guid == Guid.Empty;
 
         // Python's None is no deliberate refusal of a key.

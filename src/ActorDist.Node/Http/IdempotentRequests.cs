@@ -24,7 +24,10 @@ internal static class IdempotentRequests
     /// <summary>The response headers that are stored and replayed.</summary>
     private static readonly string[] KeptHeaders = ["Content-Type", "ETag", "Quorum-Context", "Quorum-Session", "Quorum-Clock", "Quorum-Dot"];
 
-    /// <summary>Runs each write with an idempotency key at most once, for the routes under the given prefixes.</summary>
+    /// <summary>
+    /// Runs each write with an idempotency key at most once, for the routes under the given prefixes and those with
+    /// <see cref="AdministrationWrite"/>.
+    /// </summary>
     public static void UseIdempotentRequests(this IApplicationBuilder app, params string[] prefixes)
     {
         var effects = new Lazy<NamedEffects>(app.ApplicationServices.GetRequiredService<NamedEffects>, LazyThreadSafetyMode.PublicationOnly);
@@ -37,7 +40,8 @@ internal static class IdempotentRequests
                 return next(http);
             if (acknowledged.Value.Receive(SentKey.Unquoted(key.ToString()), http.Request.Headers["Idempotency-Progress"]) is { } error)
                 return NodeJson.WriteErrorAsync(http, StatusCodes.Status400BadRequest, error);
-            return IsBelow(http.Request.Path) ? ServeChangeAsync(http, next) : next(http);
+            var isAnsweredOnce = IsBelow(http.Request.Path) || IsAdministration(http.Request);
+            return isAnsweredOnce ? ServeChangeAsync(http, next) : next(http);
         });
 
         bool IsBelow(PathString path) => Array.Exists(paths, prefix => path.StartsWithSegments(prefix, StringComparison.OrdinalIgnoreCase));
@@ -100,9 +104,14 @@ internal static class IdempotentRequests
         await ServeAsync(http, next, effects, claims);
     }
 
+    private static bool IsAdministration(HttpRequest request) =>
+        request.HttpContext.GetEndpoint()?.Metadata.GetMetadata<AdministrationWrite>() is not null;
+
     /// <summary>The object's name in a backup, or null for an administration route.</summary>
     private static string? ObjectOf(HttpRequest request)
     {
+        if (IsAdministration(request))
+            return null;
         if (CanonicalRequest.QuorumObjectOf(request) is { Length: > 0 } key)
             return StoreSnapshot.QuorumPrefix + key;
         return request.RouteValues["name"] is string name ? CrdtName.Prefix + name : null;
@@ -115,10 +124,10 @@ internal static class IdempotentRequests
 
     private static string AdviceWithoutMajority(HttpRequest request)
     {
-        if (request.RouteValues.ContainsKey("name"))
-            return ". To make a new update on this node alone, send it with w=local and no key";
         if (ObjectOf(request) is null)
             return ". A key requires a majority of the replicas. If there is none, send the request without a key";
+        if (request.RouteValues.ContainsKey("name"))
+            return ". To make a new update on this node alone, send it with w=local and no key";
         return "";
     }
 

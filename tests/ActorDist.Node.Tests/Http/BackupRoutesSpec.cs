@@ -63,7 +63,8 @@ public sealed class BackupRoutesSpec : IAsyncLifetime
     public async Task A_backup_is_listed_until_it_is_deleted_with_the_hash_of_its_copy()
     {
         await SendAsync(HttpMethod.Put, "nightly", HttpStatusCode.Accepted);
-        await SendAsync(HttpMethod.Delete, "nightly?sha256=", HttpStatusCode.BadRequest);
+        foreach (var query in (string[])["sha256=", "sha-256=00", "checksum=00"])
+            await SendAsync(HttpMethod.Delete, $"nightly?{query}", HttpStatusCode.BadRequest);
         await SendAsync(HttpMethod.Delete, $"nightly?sha256={new string('0', 64)}", HttpStatusCode.Conflict);
         var listed = await SendAsync(HttpMethod.Get, "/v1/backups", HttpStatusCode.OK);
         Assert.Contains("\"name\":\"nightly\",\"bytes\":7", listed, StringComparison.Ordinal);

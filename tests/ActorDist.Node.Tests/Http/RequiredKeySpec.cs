@@ -114,7 +114,8 @@ public sealed partial class RequiredKeySpec(RunningNode node) : IDisposable
     {
         var write = await PrepareAsync(name);
 
-        foreach (var key in (string[])["undefined", "null", "None", "\"null\"", "\"\"", $"{Guid.Empty}", $"{Guid.Empty:N}"])
+        string[] printed = ["undefined", "null", "None", "(null)", "<no value>", "\"null\"", "\"\"", "\" \""];
+        foreach (var key in (string[])[.. printed, $"{Guid.Empty}", $"{Guid.Empty:N}", $"urn:uuid:{Guid.Empty}"])
             Assert.Equal((key, 400), (key, (await PostAsync(write.Route, write.Body, key)).Status));
         Assert.Equal(0, await TimesAsync(write));
     }
@@ -130,6 +131,18 @@ public sealed partial class RequiredKeySpec(RunningNode node) : IDisposable
         Assert.Equal((400, 400), ((int)request.StatusCode, transaction.Status));
         Assert.Contains("unset variable", $"{command}", StringComparison.Ordinal);
         Assert.Equal(0, await TimesAsync(Relative["increment"]));
+    }
+
+    [Fact]
+    public async Task A_late_retry_of_a_deletion_leaves_a_newer_backup_alone()
+    {
+        Assert.False(await IsReplayAsync(HttpMethod.Put, "v1/backups/$", body: ""));
+        Assert.False(await IsReplayAsync(HttpMethod.Delete, "v1/backups/$", body: "", "cleanup"));
+        Assert.False(await IsReplayAsync(HttpMethod.Put, "v1/backups/$", body: ""));
+
+        Assert.True(await IsReplayAsync(HttpMethod.Delete, "v1/backups/$", body: "", "cleanup"));
+
+        Assert.Contains(Named("$"), await _http.GetStringAsync("v1/backups", Cancel), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -52,10 +52,11 @@ internal static partial class BackupRoutes
         {
             Answer = typeof(BackupJson.BackupListBody),
         });
-        routes.MapDelete(Route, Serve(DeleteAsync)).WithMetadata(RepeatRule.Harmless, new RouteDescription(
+        routes.MapDelete(Route, Serve(DeleteAsync)).WithMetadata(RepeatRule.Harmless, new AdministrationWrite(), new RouteDescription(
             "backups",
             "Deletes a backup from this node. One that is being written, or differs from the given hash, gets 409.",
-            RouteInput.Query(Hash, "The SHA-256 hash of your copy, in hexadecimal."))
+            RouteInput.Query(Hash, "The SHA-256 hash of your copy, in hexadecimal."),
+            RouteInput.Header(RegisterHeaders.IdempotencyKeyName, "Keeps a late retry from deleting a newer backup of the same name."))
         {
             Status = StatusCodes.Status204NoContent,
             Refusals = [404, 409],
@@ -77,6 +78,8 @@ internal static partial class BackupRoutes
     {
         var name = Name(http);
         string? hash = http.Request.Query[Hash];
+        if (hash is null && http.Request.Query.Keys.FirstOrDefault(MayNameHash) is { } misspelt)
+            throw RefusedRequestException.BadRequest($"This route does not support the parameter '{misspelt}'. Pass ?{Hash} instead.");
         if (hash is not null && (hash.Length != HashDigits || !hash.All(char.IsAsciiHexDigit)))
             throw RefusedRequestException.BadRequest($"{Hash} must have {HashDigits} hexadecimal digits.");
         if (jobs.Find(name) is { Stage: BackupStage.Writing })
@@ -94,6 +97,10 @@ internal static partial class BackupRoutes
 
         http.Response.StatusCode = StatusCodes.Status204NoContent;
     }
+
+    /// <summary>If such a parameter were ignored, the backup would be deleted although its copy was never compared.</summary>
+    private static bool MayNameHash(string parameter) =>
+        Array.Exists(["sha", "md5", "hash", "sum", "digest"], part => parameter.Contains(part, StringComparison.OrdinalIgnoreCase));
 
     private static async Task StartAsync(HttpContext http, BackupJobs jobs)
     {
