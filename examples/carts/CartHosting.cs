@@ -20,8 +20,10 @@ public static class CartHosting
             {
                 SeedNodes = ["akka.tcp://carts@127.0.0.1:4053"],
                 SplitBrainResolver = new KeepMajorityOption(),
-            })
-            .AddHocon("akka.cluster.split-brain-resolver.stable-after = 5s", HoconAddMode.Prepend);
+            });
+
+        // After a pause, a node's failure detector reacts up to 7 s late. If the resolver decides sooner, both sides of a partition stay.
+        akka.AddHocon("akka.cluster.split-brain-resolver.stable-after = 10s", HoconAddMode.Prepend);
 
         if (mistake == Mistake.SplitBrain)
         {
