@@ -1,35 +1,39 @@
 #!/usr/bin/env python3
-"""Compares the CPU time per HTTP request of two running clusters of examples/plain-akka. It needs Linux.
+"""Compares the HTTP throughput of two running clusters of examples/plain-akka.
 
     counting-cost.py STOCK_HOME COUNTING_HOME METHOD PATH [ROUNDS]
 
-Start the first cluster with --stock-akka. {id} in the path is unique per request. Each client alternates between the
-clusters, so that other load on the machine affects both alike.
+Start the first cluster with --stock-akka. {id} in the path is unique per request. The clusters take turns in short rounds,
+so that other load on the machine affects both alike.
 """
 import http.client
 import json
 import pathlib
-import re
 import statistics
 import sys
+import time
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 
 CLIENTS = 18
 REQUESTS_PER_CLIENT = 40
-WARM_UP_ROUNDS = 12
+WARM_UP_ROUNDS = 20
 
 
 class Cluster:
     def __init__(self, home):
-        folder = pathlib.Path(home)
-        nodes = json.loads((folder / "cluster.json").read_text())["nodes"]
-        self.pids = [re.search(r"\d+", (folder / node["name"] / "pid").read_text())[0] for node in nodes]
+        nodes = json.loads(pathlib.Path(home, "cluster.json").read_text())["nodes"]
         self.clients = [http.client.HTTPConnection("127.0.0.1", nodes[i % len(nodes)]["appPort"], timeout=30) for i in range(CLIENTS)]
 
-    def cpu_ticks(self):
-        stats = [pathlib.Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split() for pid in self.pids]
-        return sum(int(fields[11]) + int(fields[12]) for fields in stats)
+    def requests_per_second(self, method, path):
+        def run(client):
+            for _ in range(REQUESTS_PER_CLIENT):
+                self.send(client, method, path)
+
+        began = time.perf_counter()
+        with ThreadPoolExecutor(CLIENTS) as pool:
+            list(pool.map(run, range(CLIENTS)))
+        return CLIENTS * REQUESTS_PER_CLIENT / (time.perf_counter() - began)
 
     def send(self, client, method, path):
         connection = self.clients[client]
@@ -40,30 +44,19 @@ class Cluster:
             sys.exit(f"{method} {path} answered {reply.status}: {body}")
 
 
-def ms_per_request(clusters, method, path):
-    def alternate(client):
-        for _ in range(REQUESTS_PER_CLIENT):
-            for cluster in clusters if client % 2 else reversed(clusters):
-                cluster.send(client, method, path)
-
-    before = [cluster.cpu_ticks() for cluster in clusters]
-    with ThreadPoolExecutor(CLIENTS) as pool:
-        list(pool.map(alternate, range(CLIENTS)))
-    return [(cluster.cpu_ticks() - ticks) * 10 / (CLIENTS * REQUESTS_PER_CLIENT) for cluster, ticks in zip(clusters, before)]
-
-
-def main(stock_home, counting_home, method, path, rounds="20"):
-    clusters = [Cluster(stock_home), Cluster(counting_home)]
-    for _ in range(WARM_UP_ROUNDS):
-        ms_per_request(clusters, method, path)
+def main(stock_home, counting_home, method, path, rounds="60"):
+    stock, counting = Cluster(stock_home), Cluster(counting_home)
     pairs = []
-    for _ in range(int(rounds)):
-        pairs.append(ms_per_request(clusters, method, path))
-        print("{:.3f} ms stock, {:.3f} ms counting".format(*pairs[-1]), flush=True)
-    mean = statistics.mean(stock for stock, _ in pairs)
-    changes = [100 * (counting - stock) / mean for stock, counting in pairs]
+    for number in range(-WARM_UP_ROUNDS, int(rounds)):
+        order = (stock, counting) if number % 2 else (counting, stock)
+        rates = {cluster: cluster.requests_per_second(method, path) for cluster in order}
+        if number >= 0:
+            pairs.append((rates[stock], rates[counting]))
+            print("{:.0f} per second stock, {:.0f} counting".format(*pairs[-1]), flush=True)
+    mean = statistics.mean(without for without, _ in pairs)
+    changes = [100 * (with_counting - without) / mean for without, with_counting in pairs]
     error = 2 * statistics.stdev(changes) / len(changes) ** 0.5
-    print(f"Counting changes {mean:.3f} ms per request by {statistics.mean(changes):+.1f}%. Two standard errors are {error:.1f}%.")
+    print(f"Counting changes {mean:.0f} requests per second by {statistics.mean(changes):+.1f}%. Two standard errors are {error:.1f}%.")
 
 
 if __name__ == "__main__":
