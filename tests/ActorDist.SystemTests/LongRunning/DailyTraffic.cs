@@ -39,6 +39,7 @@ internal sealed class DailyTraffic(NodeProcess node, int day, CancellationToken 
         await KeyedAsync(HttpMethod.Post, $"{Counter}/increment");
         object[] puts = [new { Put = $"a-{name}", Value = "1" }, new { Put = $"b-{name}", Value = "2" }];
         await KeyedAsync(HttpMethod.Post, "v1/transactions", new { Success = puts });
+        await SendAsync(HttpMethod.Get, $"v1/registers/a-{name}/watch?after=0", body: null);
         await KeyedAsync(HttpMethod.Delete, $"v1/registers/a-{name}");
         await KeyedAsync(HttpMethod.Post, "v1/transactions", new { Success = new[] { new { Delete = $"b-{name}" } } });
     }
@@ -50,6 +51,9 @@ internal sealed class DailyTraffic(NodeProcess node, int day, CancellationToken 
         await KeyedAsync(HttpMethod.Post, $"v1/recipes/queue/{name}/put", new { Value = name });
         await KeyedAsync(HttpMethod.Post, $"v1/recipes/queue/{name}/take", new { });
         await KeyedAsync(HttpMethod.Delete, $"v1/recipes/sessions/{session}");
+
+        // This session is abandoned, and must expire.
+        await KeyedAsync(HttpMethod.Post, "v1/recipes/sessions", new { LeaseMs = 1000 });
     }
 
     /// <summary>An interrupted update with a key would stay unknown, so these have none.</summary>

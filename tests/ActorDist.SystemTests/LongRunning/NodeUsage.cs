@@ -10,9 +10,6 @@ using node::ActorDist.Cluster.Storage;
 
 namespace ActorDist.SystemTests.LongRunning;
 
-/// <summary>One figure of a node, and by how much it may vary without growth.</summary>
-internal sealed record Usage(string Name, double Value, double Noise = 0);
-
 /// <summary>Measures a node from outside: its process, and every record on its disk.</summary>
 internal static class NodeUsage
 {
@@ -43,13 +40,14 @@ internal static class NodeUsage
         using var process = Process.GetProcessById(pid);
         return
         [
-            new("live heap in MiB", heap / Mebibyte, Noise: 1),
-            new("resident MiB", process.WorkingSet64 / Mebibyte, Noise: 16),
+            // Akka's caches of actor references, the buffer of log rows and Kestrel's pool of blocks still fill after the second week.
+            new("live heap in MiB", heap / Mebibyte, Tolerance: 2),
+            new("resident MiB", process.WorkingSet64 / Mebibyte, Tolerance: 16),
             new("threads", process.Threads.Count),
 
-            // Each start or return writes a table for each family, and RocksDB merges them once there are four.
-            new("open files and sockets", process.HandleCount, Noise: 2 * Families.Length),
-            new("metric series", metrics.Samples.Count),
+            // The runtime opens an assembly at its first use, and a rare status code starts a series.
+            new("open files and sockets", process.HandleCount, Tolerance: 10),
+            new("metric series", metrics.Samples.Count, Tolerance: 30),
         ];
 
         double FullCollections() => metrics.Value("dotnet_gc_collections_total", ("gc_heap_generation", "gen2"));
@@ -72,9 +70,9 @@ internal static class NodeUsage
         return
         [
             new("files", files.Length),
-            new("disk in MiB", files.Sum(file => file.Length) / Mebibyte, Noise: 1),
+            new("disk in MiB", files.Sum(file => file.Length) / Mebibyte, Tolerance: 1),
             .. records.Select(kind => new Usage($"records of {kind.Key}", kind.Count())),
-            .. records.Select(kind => new Usage($"bytes of {kind.Key}", kind.Sum(), Noise: ProcessHistoryBytes)),
+            .. records.Select(kind => new Usage($"bytes of {kind.Key}", kind.Sum(), Tolerance: ProcessHistoryBytes)),
         ];
     }
 

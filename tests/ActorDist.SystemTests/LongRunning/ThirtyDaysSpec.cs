@@ -7,8 +7,8 @@ using Xunit;
 namespace ActorDist.SystemTests.LongRunning;
 
 /// <summary>
-/// Thirty days of 24 s on three processes, with retention times shortened to match. Each day has traffic, a partition, a restart and a
-/// backup. The process of n1 lives through all of them.
+/// Thirty days of 24 s on three processes, with retention times and caches scaled to match. Each day has traffic, a partition, a restart
+/// and a backup. The faults strike n2 and n3, because a return would free whatever the actor system of n1 has leaked.
 /// </summary>
 [FullTier]
 public sealed class ThirtyDaysSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCrashOrTimeout, Retention) with
@@ -26,6 +26,8 @@ public sealed class ThirtyDaysSpec() : ClusterTest(RealCluster.Of(3, Downing.OnC
         "actordist.idempotency.remember=24s",
         "actordist.requests.retention=24s",
         "actordist.registers.collect-after=10s",
+        "actordist.registers.prepared-bytes=64KiB",
+        "actordist.registers.recent-bytes=64KiB",
         "actordist.log.file-size=32KiB",
         "actordist.events.kept=256",
         "akka.cluster.distributed-data.pruning-interval=1s",
@@ -37,7 +39,7 @@ public sealed class ThirtyDaysSpec() : ClusterTest(RealCluster.Of(3, Downing.OnC
     private FaultSwitchLinks Links => new(() => Cluster.Nodes);
 
     [Fact]
-    public async Task Nothing_is_larger_in_the_last_week_than_in_the_second()
+    public async Task Each_figure_of_the_last_week_stays_within_its_tolerance_of_the_second()
     {
         var days = new List<IReadOnlyList<Usage>>();
         for (var day = 0; day < Days; day++)
@@ -48,14 +50,15 @@ public sealed class ThirtyDaysSpec() : ClusterTest(RealCluster.Of(3, Downing.OnC
         var grown = new List<string>();
         foreach (var name in days.SelectMany(day => day).Select(usage => usage.Name).Distinct(StringComparer.Ordinal))
         {
-            var daily = days.ConvertAll(day => day.FirstOrDefault(usage => usage.Name == name) ?? new Usage(name, 0));
+            var daily = days.ConvertAll(day =>
+                day.FirstOrDefault(usage => usage.Name.Equals(name, StringComparison.Ordinal)) ?? new Usage(name, 0));
             var second = daily[Week..(2 * Week)];
             var last = daily[^Week..];
             var line = $"{name}: {Range(second)} in the second week, {Range(last)} in the last";
             TestContext.Current.TestOutputHelper!.WriteLine(line);
 
             // A figure varies from day to day, so only a week that lies wholly above the other shows growth.
-            if (last.Min(usage => usage.Value) > second.Max(usage => usage.Value + usage.Noise))
+            if (last.Min(usage => usage.Value) > second.Max(usage => usage.Value + usage.Tolerance))
                 grown.Add(line);
         }
 
@@ -71,9 +74,9 @@ public sealed class ThirtyDaysSpec() : ClusterTest(RealCluster.Of(3, Downing.OnC
     private async Task<IReadOnlyList<Usage>> LiveAsync(int day)
     {
         var evening = Task.Delay(Day, Cancellation);
-        var cutOff = Cluster.Nodes[day % 3];
-        var restarted = Cluster.Node(day % 3 == 1 ? "n3" : "n2");
-        var steady = Cluster.Others(cutOff, restarted)[0];
+        var steady = Cluster.Node("n1");
+        var cutOff = Cluster.Node(day % 2 == 0 ? "n2" : "n3");
+        var restarted = Cluster.Others(steady, cutOff)[0];
         var traffic = new DailyTraffic(steady, day, Cancellation).RunAsync();
 
         await Links.BreakAsync(new LinkFault.Partition([cutOff.Name], [restarted.Name, steady.Name]), Cancellation);
@@ -81,7 +84,7 @@ public sealed class ThirtyDaysSpec() : ClusterTest(RealCluster.Of(3, Downing.OnC
         await Links.HealAsync(Cancellation);
         await Cluster.ReadyAsync(Cancellation);
 
-        if (day % 2 == 0)
+        if (day % 3 == 0)
             await restarted.KillAsync(Cancellation);
         else
             await restarted.StopAsync(ClusterControl.LeaveTimeout, Cancellation);
@@ -91,7 +94,7 @@ public sealed class ThirtyDaysSpec() : ClusterTest(RealCluster.Of(3, Downing.OnC
 
         var backup = await BackUpAsync(day);
         await evening;
-        return [.. await NodeUsage.OfProcessAsync(Cluster.Nodes[0], Cancellation), .. disk, backup];
+        return [.. await NodeUsage.OfProcessAsync(steady, Cancellation), .. disk, backup];
     }
 
     private async Task<Usage> BackUpAsync(int day)
