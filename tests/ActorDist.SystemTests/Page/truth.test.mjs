@@ -84,6 +84,11 @@ test('an ended session is one action, and opening an editor is none', () => {
   assert.deepEqual(userActionsOf(events).map(({ at }) => at), [1, 9001, 9003]);
 });
 
+test('a crash that several nodes have proved is one action', () => {
+  const events = ['n1', 'n2'].map((node, at) => ({ at, kind: 'crash-decided', node, subject: 'n3' }));
+  assert.equal(userActionsOf(events).length, 1);
+});
+
 test('a button acts once for a double click, a press while it is busy, or an incomplete form', async () => {
   let isValid = true;
   const button = { type: 'submit', form: { reportValidity: () => isValid } };

@@ -6,6 +6,7 @@ const userRegisters = 'register/';
 /** A transaction locks a register that does not exist yet. */
 const unwritten = 'version 0';
 const repeatMs = 2000;
+const recordedByEveryNode = ['injected-fault', 'crash-decided'];
 
 /** Undefined for the cluster's own work. @param {ClusterEvent} event @returns {string | undefined} */
 export function describeUserAction({ kind, node, subject, to, detail }) {
@@ -27,7 +28,7 @@ export function describeUserAction({ kind, node, subject, to, detail }) {
 }
 
 /**
- * One event for each action. Every node records a fault that is sent to all, a transaction takes several rounds for one version, and an
+ * One event for each action. Every node records a fault or a crash, a transaction takes several rounds for one version, and an
  * ended session is evicted until that is known to be done.
  * @template {ClusterEvent & { at: number }} T @param {T[]} events oldest first
  */
@@ -39,7 +40,7 @@ export function userActionsOf(events) {
     if (sentence === undefined) return false;
     const isEviction = event.kind === 'recipe-released' && sentence.endsWith(' has ended');
     const happensOnce = event.kind === 'register-chosen' || isEviction;
-    if (!happensOnce && event.kind !== 'injected-fault') return true;
+    if (!happensOnce && !recordedByEveryNode.includes(event.kind)) return true;
     const key = `${event.subject} ${sentence}`;
     const first = firsts.get(key);
     const isRepeat = first !== undefined && (happensOnce || event.at - first.at < repeatMs);
