@@ -12,6 +12,13 @@ public static class CartHosting
 {
     private const int Shards = 30;
 
+    private const string Downing = """
+        # After a pause, a node's failure detector reacts up to 7 s late. If the resolver decides sooner, both sides of a partition stay.
+        akka.cluster.split-brain-resolver.stable-after = 10s
+        # A removed node may not hear of its removal. It then serves its shards until its own detector and resolver have stopped it.
+        akka.cluster.down-removal-margin = 20s
+        """;
+
     public static AkkaConfigurationBuilder WithCarts(this AkkaConfigurationBuilder akka, string journal, Mistake mistake)
     {
         akka.WithCustomSerializer("carts", [typeof(ICartMessage)], system => new CartSerializer(system, mistake))
@@ -22,8 +29,7 @@ public static class CartHosting
                 SplitBrainResolver = new KeepMajorityOption(),
             });
 
-        // After a pause, a node's failure detector reacts up to 7 s late. If the resolver decides sooner, both sides of a partition stay.
-        akka.AddHocon("akka.cluster.split-brain-resolver.stable-after = 10s", HoconAddMode.Prepend);
+        akka.AddHocon(Downing, HoconAddMode.Prepend);
 
         if (mistake == Mistake.SplitBrain)
         {
