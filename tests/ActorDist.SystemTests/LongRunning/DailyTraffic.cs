@@ -76,12 +76,13 @@ internal sealed class DailyTraffic(NodeProcess node, int day, CancellationToken 
     /// <summary>Repeats a request until the node has decided it.</summary>
     private async Task<Reply> SendAsync(HttpMethod method, string route, object? body, params (string, string?)[] headers)
     {
+        var at = new Uri(node.Spec.Http, route);
         Reply reply = null!;
         await Eventually.HoldsAsync(
             async () =>
             {
                 var content = body is null ? null : NodeHttp.Json(body);
-                reply = await NodeHttp.SendAsync(method, new Uri(node.Spec.Http, route), content, RealCluster.Deadline, cancellation, headers);
+                reply = await NodeHttp.SendAsync(method, at, content, RealCluster.Deadline, cancellation, headers);
                 return reply.Outcome == Outcome.Decided;
             },
             () => $"{node.Name} answers {method} {route}: {reply.Error}");

@@ -55,7 +55,8 @@ test('a retry is not blamed for the deletions of a later request', () => {
 });
 
 test('a retry is not blamed for the late deletions of an earlier request', () => {
-  const { next } = caption([fill, removal(10, 'a', 'executed'), removal(20, 'b', 'executed'), removal(30, 'b', 'repeat')], [22, 22, 24, 24]);
+  const attempts = [fill, removal(10, 'a', 'executed'), removal(20, 'b', 'executed'), removal(30, 'b', 'repeat')];
+  const { next } = caption(attempts, [22, 22, 24, 24]);
   assert.equal(next, 'Retry with a new ID');
 });
 

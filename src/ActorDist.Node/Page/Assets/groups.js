@@ -1,7 +1,9 @@
 import { call, reasonOf } from './call.js';
 import { isConfirmed } from './faults.js';
 import { drawServers } from './fleet.js';
-import { addPolicies, breakServer, converge, createGroup, demoTenant, longestName, replaceServer, resize, runPolicy } from './groupactions.js';
+import {
+  addPolicies, breakServer, converge, createGroup, demoTenant, longestName, replaceServer, resize, runPolicy,
+} from './groupactions.js';
 import { groupLabels, narrateGroup } from './groupcaption.js';
 import { drawGroupChart } from './groupchart.js';
 import { drawGroupTable, groupFragment, tenantOf } from './grouptable.js';
