@@ -13,7 +13,7 @@ public static class CartHosting
     private const int Shards = 30;
 
     private const string Downing = """
-        # After a pause, a node's failure detector reacts up to 7 s late. If the resolver decides sooner, both sides of a partition stay.
+        # After a pause, a node's failure detector can react 5 s late. If the resolver decides sooner, both sides of a partition stay.
         akka.cluster.split-brain-resolver.stable-after = 10s
         # A removed node may not hear of its removal. It then serves its shards until its own detector and resolver have stopped it.
         akka.cluster.down-removal-margin = 20s

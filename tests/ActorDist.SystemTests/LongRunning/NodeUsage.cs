@@ -40,7 +40,7 @@ internal static class NodeUsage
         using var process = Process.GetProcessById(pid);
         return
         [
-            // Akka's caches of actor references, the buffer of log rows and Kestrel's pool of blocks still fill after the second week.
+            // This allows a known growth of about 40 KB per restart of a peer. See docs/operate/long-running-nodes.md.
             new("live heap in MiB", heap / Mebibyte, Tolerance: 2),
             new("resident MiB", process.WorkingSet64 / Mebibyte, Tolerance: 16),
             new("threads", process.Threads.Count),
