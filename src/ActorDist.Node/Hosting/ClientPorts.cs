@@ -35,6 +35,7 @@ internal sealed class ClientPorts : IAsyncDisposable
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions { ApplicationName = "actordist" });
         builder.WebHost.UseKestrelCore();
+        builder.Services.AddSingleton<IMemoryPoolFactory<byte>, SocketBuffers>();
         StopSignals.RemoveHostHandler(builder.Services);
         return builder.Build();
     }

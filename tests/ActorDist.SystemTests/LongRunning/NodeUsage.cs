@@ -40,8 +40,7 @@ internal static class NodeUsage
         using var process = Process.GetProcessById(pid);
         return
         [
-            // This allows a known growth of about 40 KB per restart of a peer. See docs/operate/long-running-nodes.md.
-            new("live heap in MiB", heap / Mebibyte, Tolerance: 2),
+            new("live heap in MiB", heap / Mebibyte, Tolerance: 0.5),
             new("resident MiB", process.WorkingSet64 / Mebibyte, Tolerance: 16),
             new("threads", process.Threads.Count),
 
