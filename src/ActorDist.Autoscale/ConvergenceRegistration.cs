@@ -3,9 +3,9 @@ using ActorDist.Autoscale.Cloud.OpenStack;
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Monitoring;
+using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Events.Watching;
-using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Sharding;
 using Akka.Cluster.Sharding;
@@ -32,8 +32,8 @@ internal static class ConvergenceRegistration
         services.AddSingleton<CloudConsole>();
         services.AddSingleton<ScalingGroups>();
         services.AddSingleton<ConvergenceExplainer>();
-        services.AddSingleton<IGroupRecords>(provider => new RegisterGroupRecords(
-            provider.GetRequiredService<IConsensus>(), provider.GetRequiredService<TimeProvider>()));
+        services.AddSingleton<ILedgerSettlement, LedgerSettlement>();
+        services.AddSingleton<IGroupRecords, RegisterGroupRecords>();
         if (!cloud.IsConfigured)
         {
             return services.AddSingleton<IConvergence, NoConvergence>();

@@ -24,6 +24,7 @@ internal enum RareBranch
     JournalReplayed,
     LedgerDroppedEntry,
     LedgerReserved,
+    LedgerSettled,
     RequestMovedToAnotherGroup,
     OwnerReportedFullDisk,
     OwnerBypassed,

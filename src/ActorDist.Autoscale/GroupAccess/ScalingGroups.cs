@@ -3,6 +3,7 @@ using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Idempotency;
+using ActorDist.Core.Consensus;
 
 namespace ActorDist.Autoscale.GroupAccess;
 
@@ -39,6 +40,9 @@ internal sealed class ScalingGroups
     public GroupNames Names => Store.Names;
 
     internal GroupStore Store { get; }
+
+    /// <summary>Lets an empty group be deleted at once. Without it, the group's owner settles the ledger and ends the deletion.</summary>
+    internal ILedgerSettlement? Settlement { get; init; }
 
     /// <summary>Creates a group at its minimum size. A retry with the same key returns the original group.</summary>
     /// <param name="tenant">The tenant that owns the group.</param>
@@ -78,11 +82,10 @@ internal sealed class ScalingGroups
     /// <param name="command">Builds the command from a stamp. It is called more than once.</param>
     /// <exception cref="FormatException">The group identifier is malformed.</exception>
     public Task<GroupAnswer> DecideAsync(string group, string? key, Func<CommandStamp, GroupCommand> command) =>
-        Store.Writes.OnceAsync(group, key, async () =>
-            key is not null && _guard is not null && command(default) is GroupCommand.Scale scale
-            && await _guard(group, key, scale) is { } answerOfRequest
-                ? answerOfRequest
-                : await Store.Writes.DecideAsync(group, key, command));
+        Store.Writes.OnceAsync(
+            group,
+            key,
+            async () => await PrepareAsync(group, key, command(default)) ?? await Store.Writes.DecideAsync(group, key, command));
 
     /// <summary>Reads a group. Returns null if it does not exist.</summary>
     /// <param name="group">The group, as <c>TENANT/ID</c>.</param>
@@ -145,5 +148,25 @@ internal sealed class ScalingGroups
         }
 
         return groups;
+    }
+
+    /// <summary>Does what scaling requests require before a command. Returns null if the command may then be sent.</summary>
+    private async Task<GroupAnswer?> PrepareAsync(string group, string? key, GroupCommand command)
+    {
+        if (command is GroupCommand.Scale scale && key is not null && _guard is not null)
+            return await _guard(group, key, scale);
+        if (command is not GroupCommand.Delete || Settlement is null)
+            return null;
+
+        try
+        {
+            await Settlement.SettleAsync(group);
+            return null;
+        }
+        catch (QuorumUnavailableException e)
+        {
+            // An earlier call with the same key may have deleted the group.
+            return new GroupAnswer(group, key is null ? OutcomeKind.Failed : OutcomeKind.Unknown, null, e.Message);
+        }
     }
 }

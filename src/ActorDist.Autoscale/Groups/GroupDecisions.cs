@@ -78,8 +78,8 @@ internal static class GroupDecisions
     {
         if (!delete.Force && group.Status != GroupStatus.Deleting && (group.Desired > 0 || !group.Servers.IsEmpty))
             return GroupDecision.Refused(GroupOutcome.NotEmpty, group);
-        // A clean group has no create calls in flight, so an empty one can be deleted immediately.
-        if (group is { Desired: 0, Servers.IsEmpty: true, IsDirty: false })
+        // A clean group has no create calls in flight, so an empty one can be deleted immediately, unless its ledger is still needed.
+        if (group is { Desired: 0, Servers.IsEmpty: true, IsDirty: false, Ledger.HasOpenEffects: false })
             return new GroupDecision(GroupOutcome.Done, null) { IsGone = true };
         if (group.Status == GroupStatus.Deleting)
             return GroupDecision.Done(group);

@@ -41,6 +41,13 @@ internal sealed class GroupBatcher(string group, IConsensus consensus, IConverge
         return admitted.Task;
     }
 
+    /// <summary>Keeps a request's part of the share beyond its answer. Call <see cref="Leave"/> once more afterwards.</summary>
+    public void Stay(int bytes)
+    {
+        lock (_gate)
+            _admittedBytes += bytes;
+    }
+
     public void Leave(int bytes)
     {
         lock (_gate)

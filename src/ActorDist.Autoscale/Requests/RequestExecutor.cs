@@ -18,20 +18,22 @@ namespace ActorDist.Autoscale.Requests;
 internal sealed partial class RequestExecutor : IEffectStore
 {
     private readonly RequestRegisters _registers;
+    private readonly RequestOutcomes _outcomes;
     private readonly GroupNames _names;
     private readonly TimeProvider _time;
     private readonly TimeSpan _maxWait;
     private readonly ClaimedRequests _claimed;
     private readonly KeyedRequests _keyed;
 
-    internal RequestExecutor(GroupStore groups, IConsensus consensus, RegisterSettings settings, TimeProvider time)
+    internal RequestExecutor(GroupStore groups, IConsensus consensus, RegisterSettings settings, TimeProvider time, Func<bool> answersEarly)
     {
         _registers = new RequestRegisters(consensus);
+        _outcomes = new RequestOutcomes(consensus);
         _names = groups.Names;
         _time = time;
         _maxWait = settings.OperationTimeout;
         _keyed = new KeyedRequests(groups, consensus, settings, time);
-        _claimed = new ClaimedRequests(_registers, _keyed, groups, consensus, time);
+        _claimed = new ClaimedRequests(_registers, _keyed, groups, consensus, time, answersEarly);
         Answers = new RequestAnswers(groups, consensus, time);
     }
 
@@ -65,7 +67,7 @@ internal sealed partial class RequestExecutor : IEffectStore
     {
         try
         {
-            // An owner may have crashed after the group decided, and before it recorded the outcome.
+            // The group may have decided, although the outcome is not recorded yet.
             var record = await _registers.ReadAsync(requestId);
             return record.State switch
             {
@@ -81,7 +83,7 @@ internal sealed partial class RequestExecutor : IEffectStore
     }
 
     /// <inheritdoc />
-    public Task<EffectPage> ListAsync(string after, int limit) => _registers.ListAsync(after, limit);
+    public Task<EffectPage> ListAsync(string after, int limit) => _outcomes.ListAsync(after, limit);
 
     /// <summary>Like <see cref="WriteAsync"/>. Also returns the group's answer, or null if there is none.</summary>
     public async Task<(EffectWrite Write, GroupAnswer? Answer)> ScaleAsync(ScalingEffect effect)

@@ -4,6 +4,7 @@ using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests.Bypass;
 using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Autoscale.Requests.Reporting;
+using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Acceleration;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Idempotency;
@@ -19,7 +20,7 @@ namespace ActorDist.Autoscale.Requests;
 /// <item><see cref="ScalingRequestClient"/> takes the request from a route or from pbm, and sends it to the shard region.</item>
 /// <item><see cref="ScalingRequestActor"/>, the entity of its ID, runs one attempt at a time.</item>
 /// <item><see cref="RequestExecutor"/> finds out how far earlier attempts got.</item>
-/// <item><see cref="ClaimedRequests"/> makes the three writes: claim, decide and record.</item>
+/// <item><see cref="ClaimedRequests"/> makes the three writes: claim, decide and record. The answer waits for two.</item>
 /// <item><see cref="GroupBatcher"/> carries the second write to the group, whose <see cref="RequestLedger"/> applies it once.</item>
 /// </list>
 /// </summary>
@@ -42,8 +43,16 @@ internal static class RequestServices
         .AddSingleton(CreateCapacities)
         .AddSingleton(CreateGroups);
 
-    private static RequestExecutor CreateEffectStore(IServiceProvider node) =>
-        new(node.Get<ScalingGroups>().Store, node.Get<IConsensus>(), node.Get<RegisterSettings>(), node.Get<TimeProvider>());
+    private static RequestExecutor CreateEffectStore(IServiceProvider node)
+    {
+        var version = ClusterVersion.Get(node.Get<ActorSystem>());
+        return new RequestExecutor(
+            node.Get<ScalingGroups>().Store,
+            node.Get<IConsensus>(),
+            node.Get<RegisterSettings>(),
+            node.Get<TimeProvider>(),
+            answersEarly: () => version.Allows(ClusterVersion.EarlyAnswers));
+    }
 
     private static GroupCapacities CreateCapacities(IServiceProvider node)
     {
@@ -56,7 +65,10 @@ internal static class RequestServices
         var consensus = node.Get<IConsensus>();
         var time = node.Get<TimeProvider>();
         var groups = new GroupStore(consensus, node.Get<IConvergence>(), time, node.Get<NamedEffects>());
-        return new ScalingGroups(groups, new RequestIdGuard(groups, consensus, time, SubmitAsync).CheckAsync);
+        return new ScalingGroups(groups, new RequestIdGuard(groups, consensus, time, SubmitAsync).CheckAsync)
+        {
+            Settlement = node.Get<ILedgerSettlement>(),
+        };
 
         // The shard region starts later, so its client is resolved on use.
         async Task<string?> SubmitAsync(ScalingEffect effect) => (await node.Get<IScalingRequests>()

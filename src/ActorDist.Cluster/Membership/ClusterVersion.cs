@@ -15,6 +15,9 @@ internal sealed class ClusterVersion(ActorSystem system) : IExtension
     /// <summary>The version of the last release. Its formats need no gate, and a node with an earlier one is refused.</summary>
     public const int Oldest = SyncedSequenceFile.OldestClusterVersion;
 
+    /// <summary>From this version on, every node takes a group's ledger as evidence of a scaling request that has no record yet.</summary>
+    public const int EarlyAnswers = 12;
+
     private volatile NodeStorage? _storage;
 
     /// <summary>It stays <see cref="Oldest"/> in an embedded cluster, which has no operator to finalize it.</summary>

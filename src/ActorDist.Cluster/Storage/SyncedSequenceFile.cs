@@ -15,7 +15,7 @@ namespace ActorDist.Cluster.Storage;
 internal sealed class SyncedSequenceFile : IDisposable
 {
     /// <summary>The newest cluster version whose data this release reads.</summary>
-    public const int NewestClusterVersion = 11;
+    public const int NewestClusterVersion = 12;
 
     /// <summary>The cluster version that every opened directory has at least. It is that of 0.1.1930.</summary>
     public const int OldestClusterVersion = 11;

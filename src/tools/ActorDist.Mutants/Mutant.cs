@@ -44,13 +44,18 @@ internal sealed record Mutant(string Name)
         new("order-by-wall-clock") { Replace = parts => parts.Replace<IRegisters>((own, node) => new WallClockOrder(own, node.GetRequiredService<NodeClock>())) },
         new("own-appends-first") { Replace = parts => parts.Replace<IRegisters>((own, _) => new OwnAppendsFirst(own)) },
         WithMachine("no-fence", new UnfencedMachine()),
-        WithMachine("apply-twice", new RepeatingGroup(onRetry: false)),
-        WithMachine("retry-applies-again", new RepeatingGroup(onRetry: true)),
+        WithMachine("apply-twice", new RepeatingGroup()),
+        new("retry-applies-again")
+        {
+            Replace = parts => parts.Replace<IEffectStore>((own, node) =>
+                new ReappliedRetries(own, node.GetRequiredService<IConsensus>(), node.GetRequiredService<ScalingGroups>())),
+        },
         new("lost-operation-ids") { Replace = parts => parts.Replace<IEffectStore>((own, _) => new ForgottenIds(own)) },
         new("connections-ignored") { Replace = parts => parts.Replace<ICloud>((own, _) => new IgnoredConnections(own)) },
         new("forgotten-names") { Replace = parts => parts.Replace<IConsensus>((own, _) => new KeyDroppingConsensus(own)) },
         new("names-soon-forgotten") { Replace = parts => parts.Replace<IConsensus>((own, _) => new ShortMemory(own)) },
         new("records-dropped-early") { Replace = parts => parts.Replace<EngineOptions>((own, _) => AssumedAcknowledgements.In(own)) },
+        new("record-never-written") { Replace = parts => parts.Replace<IConsensus>((own, _) => new DroppedRecords(own)) },
         new("names-looked-up-anew")
         {
             Replace = parts => parts.Replace<ScalingGroups>((_, node) =>

@@ -225,7 +225,7 @@ public sealed class ConvergerSpec(ConvergerSpec.Registers registers) : IAsyncLif
     [Fact]
     public async Task A_deletion_choice_is_recorded_after_a_concurrent_change_only_if_enough_servers_remain()
     {
-        var records = new RegisterGroupRecords(_nodes["n1"].Consensus, TimeProvider.System);
+        var records = GroupRecords.On(_nodes["n1"].Consensus, TimeProvider.System);
         var claimed = await records.ClaimAsync(Group);
         await ChangeAsync(new GroupCommand.Configure(Stamp(), Configuration(1)));
         var both = new ConvergerOutput.RecordVictims(
@@ -239,7 +239,7 @@ public sealed class ConvergerSpec(ConvergerSpec.Registers registers) : IAsyncLif
     public async Task A_truncated_error_list_says_how_many_errors_were_omitted()
     {
         string[] errors = [.. Enumerable.Range(0, 20).Select(number => $"error {number}")];
-        await new RegisterGroupRecords(_nodes["n1"].Consensus, TimeProvider.System)
+        await GroupRecords.On(_nodes["n1"].Consensus, TimeProvider.System)
             .SettleAsync(Group, new ConvergerOutput.Settle(1, 0, [], errors, IsConverged: false));
 
         Assert.StartsWith("13 more errors", (await StateAsync())!.Errors[^1], StringComparison.Ordinal);
@@ -277,7 +277,7 @@ public sealed class ConvergerSpec(ConvergerSpec.Registers registers) : IAsyncLif
         var cloud = new HttpCloud(new CloudSettings(_host.Address, TimeSpan.FromSeconds(5), 8), new CloudTraffic());
         _clouds.Add(cloud);
         return _system.ActorOf(ConvergerActor.Props(
-            Group, new ConvergenceParts(new RegisterGroupRecords(_nodes[node].Consensus, TimeProvider.System), cloud, settings, time)));
+            Group, new ConvergenceParts(GroupRecords.On(_nodes[node].Consensus, TimeProvider.System), cloud, settings, time)));
     }
 
     /// <summary>Starts an owner on each node, and wakes the owners repeatedly, as the sweep would, until the group has converged.</summary>

@@ -47,7 +47,7 @@ public sealed class WakingSpec : IAsyncLifetime, IConsensus
         await Eventually.HoldsAsync(() => _nodes.Running.All(node => Membership(node).State.Members.Count(member => member.Status is Akka.Cluster.MemberStatus.Up) == 3));
         _leader = _nodes.Running.Single(node => node.Address.Equals(Membership(node).State.Leader));
         var settings = new ConvergenceSettings(10, new ConvergerLimits(new PlanLimits(1, 1, Soon), 1, Soon, Soon, Soon, 1), Soon, TimeSpan.FromHours(1), Soon);
-        _parts = new ConvergenceParts(new RegisterGroupRecords(this, TimeProvider.System), _cloud, settings, TimeProvider.System);
+        _parts = new ConvergenceParts(GroupRecords.On(this, TimeProvider.System), _cloud, settings, TimeProvider.System);
         _region = System.ActorOf(region => region.Receive<ConvergenceProtocol.Wake>((wake, _) => _wakes.Enqueue((wake.Group, Stopwatch.GetTimestamp()))));
     }
 

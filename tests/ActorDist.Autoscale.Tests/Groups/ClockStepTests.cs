@@ -50,7 +50,7 @@ public sealed class ClockStepTests
         Assert.Equal(sizes, Array.ConvertAll(hours, hour =>
         {
             var node = At(hour);
-            var parts = new ConvergenceParts(new RegisterGroupRecords(node, node), null!, new(1, limits, window, window, window), node);
+            var parts = new ConvergenceParts(GroupRecords.On(node, node), null!, new(1, limits, window, window, window), node);
             var nowMs = node.GetUtcNow().ToUnixTimeMilliseconds();
             if (ScheduleClock.NextWork(schedules, nowMs, Hour / 2) <= nowMs)
                 schedules = cluster.Run(() => ScheduleRunner.CatchUpAsync(group, parts, NoLogger.Instance, TestContext.Current.CancellationToken))!;

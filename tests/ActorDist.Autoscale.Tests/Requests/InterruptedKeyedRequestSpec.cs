@@ -25,7 +25,7 @@ public sealed class InterruptedKeyedRequestSpec
             new TenantStateMachine(), new ScalingGroupStateMachine(), new EffectStateMachine(), new RequestTargetStateMachine());
         var (consensus, time) = (nodes["n1"].Consensus, TimeProvider.System);
         var groups = new ScalingGroups(consensus, new ConvergenceClient(ActorRefs.Nobody, new(), time), time);
-        var store = new RequestExecutor(groups.Store, consensus, nodes["n1"].Part<RegisterSettings>(), time);
+        var store = new RequestExecutor(groups.Store, consensus, nodes["n1"].Part<RegisterSettings>(), time, answersEarly: () => true);
         var configuration = new GroupConfiguration("web", 0, 0, 1000, DeletionOrder.OldestFirst, []);
         var group = (await groups.CreateAsync("acme", key: null, configuration, "{}"u8.ToArray(), [])).Group;
         string[] ids = ["applied", "not-sent", "other-command", "rejected"];

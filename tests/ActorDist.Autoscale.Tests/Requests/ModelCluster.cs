@@ -37,6 +37,9 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
 
     public double FaultRate { get; set; }
 
+    /// <summary>If set, operations wait in this list instead of following the seed. See <see cref="Interleavings"/>.</summary>
+    public List<HeldOperation>? Held { get; set; }
+
     public long VersionFloor { get; set; }
 
     /// <summary>The share of a group's writes that leave its stored totals outdated, as in the data of 7260e2fc.</summary>
@@ -173,12 +176,15 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
             _cluster = cluster;
             _groups = new GroupStore(this, this, this, effects: null);
             var guard = new RequestIdGuard(_groups, this, this, async effect => (await Store.WriteAsync(effect)).Error);
-            Groups = new ScalingGroups(_groups, guard.CheckAsync);
+            Groups = new ScalingGroups(_groups, guard.CheckAsync) { Settlement = new LedgerSettlement(this) };
         }
 
         public ScalingGroups Groups { get; }
 
-        public RequestExecutor Store => field ??= new(_groups, this, Settings, this);
+        public RequestExecutor Store => field ??= new(_groups, this, Settings, this, () => AnswersEarly && !RecordsApart);
+
+        /// <summary>False in a cluster whose upgrade is not finalized.</summary>
+        public bool AnswersEarly { get; init; } = true;
 
         public GroupCapacities Capacities => new(_groups.Reads, new TotalsBackfill(this, Store, _groups.Writes));
 
@@ -213,8 +219,12 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
         {
             if (ScaleBatch.Is(body.Span))
                 await BatchesWaitFor;
-            if (RecordsApart && EffectRecordedBy(key, body.Span) is { } effect)
+            if (RecordsApart
+                && RequestTargetStateMachine.ClaimUpdatedBy(key, body.Span) is { IsExecuted: true, Target.Effect: var effect })
+            {
                 return await ExecuteAsync(EffectStateMachine.KeyOf(effect.RequestId), EffectCommand.Record(effect), options);
+            }
+
             return Fails(body) ? new ConsensusAnswer(new(OutcomeKind.Failed, null, default, "no quorum"), null, null) : await SendAsync(key, body, options);
         }
 
@@ -225,18 +235,17 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
             return ExecuteAsync(RequestTargetStateMachine.KeyOf(id), RequestTargetStateMachine.Mark(marker), default);
         }
 
-        private static ScalingEffect? EffectRecordedBy(RegisterKey key, ReadOnlySpan<byte> command)
-        {
-            var isUpdate = key.Kind is RequestTargetStateMachine.KindName && command is [_, 3, ..];
-            if (!isUpdate)
-                return null;
-            return RequestClaim.EffectIn(key.Text[(key.Kind.Length + 1)..], command[2..]);
-        }
-
         private Task<ConsensusAnswer> SendAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options)
         {
             var (answer, random) = (new TaskCompletionSource<ConsensusAnswer>(), _cluster.Random);
             _cluster.Operations++;
+            if (_cluster.Held is { } held)
+            {
+                held.Add(new HeldOperation(key, options.Read is not null, () =>
+                    answer.SetResult(new ConsensusAnswer(_cluster.Apply(key, body, options), null, null))));
+                return answer.Task;
+            }
+
             if (random.NextDouble() >= _cluster.FaultRate)
             {
                 _cluster.After(_cluster.Delay(), () => Reply(_cluster.Apply(key, body, options)));

@@ -54,7 +54,7 @@ public sealed class RequestExecutorTests
     public void A_retry_of_an_interrupted_request_scales_the_same_group_only_once()
     {
         var group = Create("acme", "web");
-        var cutOff = new ModelNode(_cluster) { Fails = _ => _cluster.Applied.Count > 0 };
+        var cutOff = new ModelNode(_cluster) { AnswersEarly = false, Fails = _ => _cluster.Applied.Count > 0 };
         Assert.Equal(EffectWriteStatus.Unknown, Write("order-1", "web", 2, cutOff));
 
         // The name is now ambiguous.

@@ -1,3 +1,6 @@
+using ActorDist.Autoscale.Cloud;
+using ActorDist.Autoscale.Convergence.Converging;
+using ActorDist.Autoscale.Convergence.Planning;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Autoscale.Requests.Records;
@@ -95,7 +98,10 @@ public sealed class RequestModelTests
         var cluster = new ModelCluster(1);
         var survivor = new ModelNode(cluster);
         var effects = CrashOwnersAtEveryStep(cluster, ownersRecordApart);
-        Assert.InRange(cluster.Applied.Count, List(cluster).Count + 1, effects.Count - 1);
+        var registers = new RequestRegisters(survivor);
+        var recorded = effects.Count(effect => cluster.Run(() => registers.ReadAsync(effect.RequestId)).Effect is not null);
+        Assert.InRange(cluster.Applied.Count, recorded + 1, effects.Count - 1);
+        Assert.Equal(cluster.Applied.Count, List(cluster).Count);
         var recordedApart = cluster.Run(() => new RegisterEffectStore(survivor).ListAsync("", 100)).Effects;
         Assert.Equal(ownersRecordApart, recordedApart.Count > 0);
 
@@ -123,7 +129,7 @@ public sealed class RequestModelTests
     }
 
     [Fact]
-    public void Should_not_call_an_applied_request_absent_after_its_group_is_deleted()
+    public void An_applied_request_of_a_crashed_owner_is_found_after_its_group_is_deleted()
     {
         var cluster = new ModelCluster(1);
         var survivor = new ModelNode(cluster);
@@ -133,8 +139,9 @@ public sealed class RequestModelTests
 
         var reads = cluster.Applied.ConvertAll(one => cluster.Run(() => survivor.Store.ReadAsync(one.Id)));
 
-        Assert.DoesNotContain(EffectRead.Absent, reads);
-        Assert.Contains(reads, read => read.Error is not null);
+        Assert.All(cluster.AppliedTo, one => Assert.Null(cluster.Run(() => survivor.Groups.ReadAsync(one.Group))));
+        Assert.NotEmpty(reads);
+        Assert.All(reads, read => Assert.NotNull(read.Effect));
     }
 
     private static List<ScalingEffect> CrashOwnersAtEveryStep(ModelCluster cluster, bool recordsApart = false) =>
@@ -197,6 +204,7 @@ public sealed class RequestModelTests
         List<(ScalingEffect, EffectWrite?)> answers =
             [.. attempts.Select(one => (one.Effect, one.Write.IsCompleted ? one.Write.Result : null))];
         Check(seed, cluster, answers);
+        Assert.Empty(answers.Where(one => one.Item2?.Status == EffectWriteStatus.Written).Select(one => one.Item1).Except(List(cluster)));
         ResendAll();
         restore!();
         answers.Clear();
@@ -304,8 +312,30 @@ public sealed class RequestModelTests
 
     internal static async Task DeleteAsync(ModelNode node, string group)
     {
-        if ((await node.Groups.DecideAsync(group, null, stamp => new GroupCommand.Delete(stamp, Force: true))).Reply is { } deleting)
-            await node.Groups.DecideAsync(group, null, stamp => new GroupCommand.ClearDirty(stamp, 0, deleting.DirtyVersion));
+        for (var tries = 0; tries < 10; tries++)
+        {
+            var answer = await node.Groups.DecideAsync(group, null, stamp => new GroupCommand.Delete(stamp, Force: true));
+            if (answer.Reply is { IsGone: true } || (await ConvergeAsync(node, group)).Outcome == RecordOutcome.Gone)
+                return;
+        }
+    }
+
+    /// <summary>Does what the group's owner does at the end of a round that finds no servers.</summary>
+    internal static async Task<RecordReply> ConvergeAsync(ModelNode node, string group)
+    {
+        var records = GroupRecords.On(node, node);
+        var read = await records.ReadAsync(group);
+        if (read.Goal is null)
+            return read;
+
+        var second = TimeSpan.FromSeconds(1);
+        var converger = new Converger(new ConvergerLimits(new PlanLimits(1, 1, second), 1, second, second, second, 1));
+        converger.Wake();
+        converger.OnRecord(read);
+        converger.OnFenced(CloudAnswer.Done);
+        if (converger.OnGathered(new CloudListing([]), nowMs: 0) is not [ConvergerOutput.Settle settle])
+            return read;
+        return await records.SettleAsync(group, settle);
     }
 
     internal static string Create(

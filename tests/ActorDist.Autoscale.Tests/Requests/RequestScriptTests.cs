@@ -22,12 +22,11 @@ public sealed class RequestScriptTests
     [Fact]
     public void Without_a_quorum_a_first_attempt_fails_but_a_retry_is_unknown()
     {
-        InterruptAfterDecision("applied");
         var cutOff = new ModelNode(_cluster) { Fails = body => ScaleBatch.Is(body.Span) };
 
-        Assert.Equal(EffectWriteStatus.Unknown, Submit("applied", cutOff));
-        Assert.Equal(EffectWriteStatus.Failed, Submit("new", cutOff));
-        Assert.Equal((EffectWriteStatus.Written, 1), (Submit("applied"), Size(_web)));
+        Assert.Equal(EffectWriteStatus.Failed, Submit("order", cutOff));
+        Assert.Equal(EffectWriteStatus.Unknown, Submit("order", cutOff));
+        Assert.Equal((EffectWriteStatus.Written, 1), (Submit("order"), Size(_web)));
     }
 
     [Fact]
@@ -113,14 +112,14 @@ public sealed class RequestScriptTests
     }
 
     [Theory]
-    [InlineData(true, EffectWriteStatus.Unknown)]
-    [InlineData(false, EffectWriteStatus.Written)]
-    internal void An_applied_request_does_not_move_to_the_next_group_of_its_name(bool deletes, EffectWriteStatus expected)
+    [InlineData(true)]
+    [InlineData(false)]
+    public void An_applied_request_does_not_move_to_the_next_group_of_its_name(bool deletes)
     {
         InterruptAfterDecision("order");
         var successor = Replace(deletes);
 
-        Assert.Equal((expected, 0), (Submit("order"), Size(successor)));
+        Assert.Equal((EffectWriteStatus.Written, 0), (Submit("order"), Size(successor)));
     }
 
     [Fact]
@@ -271,8 +270,9 @@ public sealed class RequestScriptTests
         return Create("web");
     }
 
+    /// <summary>The request is answered, but never recorded.</summary>
     private void InterruptAfterDecision(string id) =>
-        Assert.Equal(EffectWriteStatus.Unknown, Submit(id, new ModelNode(_cluster) { Fails = _ => _cluster.Applied.Contains((id, 1)) }));
+        Assert.Equal(EffectWriteStatus.Written, Submit(id, new ModelNode(_cluster) { Fails = _ => _cluster.Applied.Contains((id, 1)) }));
 
     private EffectWriteStatus Submit(string id, ModelNode? node = null) =>
         _cluster.Run(() => (node ?? _node).Store.WriteAsync(new ScalingEffect(id, "acme/web", 1))).Status;

@@ -41,6 +41,8 @@ internal sealed class RegisterNode : IAsyncDisposable
     /// <summary>The free space that the storage sees, or null for that of the real disk.</summary>
     public required StrongBox<long?> FreeBytes { get; init; }
 
+    public NodeStorage Storage => _storage;
+
     public IRegisters Registers => Part<IRegisters>();
 
     public IConsensus Consensus => Part<IConsensus>();

@@ -3,6 +3,7 @@ using ActorDist.Autoscale.Convergence.Converging;
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Requests;
 using Xunit;
 
 namespace ActorDist.Node.Tests.Http;
@@ -13,7 +14,11 @@ public sealed class GroupLimitTests
     private readonly ScalingGroups _groups;
     private readonly RegisterGroupRecords _records;
 
-    public GroupLimitTests() => (_groups, _records) = (new(_registers, _registers, TimeProvider.System), new(_registers, TimeProvider.System));
+    public GroupLimitTests()
+    {
+        _groups = new(_registers, _registers, TimeProvider.System);
+        _records = new(_registers, new LedgerSettlement(_registers), TimeProvider.System);
+    }
 
     [Fact]
     public async Task Deleted_groups_do_not_shorten_a_survey()

@@ -5,6 +5,7 @@ using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Palettes;
+using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Registers;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
@@ -117,7 +118,8 @@ public sealed class GroupStatusSpec(RunningNode node)
     /// <summary>Ends a round that had nothing left to do.</summary>
     private async Task ReportAsync(string group, Func<string, ServerStatus> status)
     {
-        var records = new RegisterGroupRecords(node.Services.GetRequiredService<IConsensus>(), TimeProvider.System);
+        var consensus = node.Services.GetRequiredService<IConsensus>();
+        var records = new RegisterGroupRecords(consensus, new LedgerSettlement(consensus), TimeProvider.System);
         var state = (await Groups.ReadAsync(group))!;
         CloudServer[] servers = [.. ServerIds.Select(id => new CloudServer(id, status(id), id, CreatedMs: 1, LaunchVersion: 1))];
         var reply = await records.SettleAsync(group, new(state.Fence, state.DirtyVersion, servers, [], IsConverged: true));

@@ -26,12 +26,12 @@ public sealed class OlderStoredDataSpec : StoredDataTest
     [Theory]
     [InlineData(null)]
     [InlineData((byte)8)]
-    public async Task A_node_uses_todays_formats_as_soon_as_it_has_opened_old_data(byte? clusterVersion)
+    public async Task A_node_uses_the_last_releases_formats_as_soon_as_it_has_opened_old_data(byte? clusterVersion)
     {
         await StartAsync("fd468a0a", clusterVersion);
         using var http = new KeyedDoor(Home.Nodes);
 
-        Assert.DoesNotContain("not finalized", (await http.SendAsync("GET", "v1/doctor")).Body, StringComparison.Ordinal);
+        Assert.Contains("not finalized", (await http.SendAsync("GET", "v1/doctor")).Body, StringComparison.Ordinal);
         Assert.Equal(409, await ScaleByFormerNameAsync(http, "shop"));
         Assert.True(await SendsClockAsync());
     }

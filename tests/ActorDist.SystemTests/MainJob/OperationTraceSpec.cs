@@ -8,7 +8,7 @@ namespace ActorDist.SystemTests.MainJob;
 public sealed class OperationTraceSpec(ThreeNodes cluster) : ClusterTest(cluster)
 {
     [Theory]
-    [InlineData("autoscale submit -i traced -g traced/web -c 2", "submit traced|owns shard|request claimed|group size 2|request executed")]
+    [InlineData("autoscale submit -i traced -g traced/web -c 2", "submit traced|owns shard|request claimed|group size 2")]
     [InlineData("register put -k traced -v blue", "prepare|promise|\"blue\"|accepted")]
     [InlineData("quorum put -k traced/cart -v milk", "mint \"milk\"|fsync|store \"milk\" {n1:1}|stored")]
     [InlineData("crdt add -k traced -t aw-set -e milk -w majority", "write|fsync|ack")]

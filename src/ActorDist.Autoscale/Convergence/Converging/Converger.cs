@@ -365,7 +365,8 @@ internal sealed class Converger(ConvergerLimits limits)
         _pause = pause;
         _report.Note(_servers, errors);
         Phase = ConvergerPhase.Settling;
-        return [new ConvergerOutput.Settle(Epoch, _goal!.Version, _servers, errors, isConverged) { IsLost = isLost }];
+        var settle = new ConvergerOutput.Settle(Epoch, _goal!.Version, _servers, errors, isConverged);
+        return [settle with { IsLost = isLost, IsDeleting = _goal.IsDeleting }];
     }
 
     private IReadOnlyList<ConvergerOutput> Fail(string error)

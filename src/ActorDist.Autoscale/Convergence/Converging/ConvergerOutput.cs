@@ -48,6 +48,9 @@ internal abstract record ConvergerOutput
     {
         /// <summary>Whether another cluster owns the group's servers.</summary>
         internal bool IsLost { get; init; }
+
+        /// <summary>Whether the group was being deleted at <see cref="Version"/>.</summary>
+        internal bool IsDeleting { get; init; }
     }
 
     /// <summary>Sends the owner's epoch to the cloud. Pass the result to <see cref="Converger.OnFenced"/>.</summary>

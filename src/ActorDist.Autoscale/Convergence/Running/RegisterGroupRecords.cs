@@ -11,7 +11,7 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Autoscale.Convergence.Running;
 
 /// <summary>Implements the owner's register operations as commands to <see cref="ScalingGroupStateMachine"/>.</summary>
-internal sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time) : IGroupRecords
+internal sealed class RegisterGroupRecords(IConsensus consensus, ILedgerSettlement settlement, TimeProvider time) : IGroupRecords
 {
     private const int ClaimTries = 3;
     private const int MaxNameLetters = 40;
@@ -74,6 +74,10 @@ internal sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider ti
         {
             return await ThenReadAsync(group, reported);
         }
+
+        // The next command removes a group that is being deleted. Such a group applies no more requests, so its ledger is complete.
+        if (command.IsDeleting && await SettleLedgerAsync(group) is { } failure)
+            return failure;
 
         var cleared = await ExecuteAsync(group, new GroupCommand.ClearDirty(Stamp(), command.Epoch, command.Version));
         return cleared.Outcome is RecordOutcome.Failed ? await ReadAsync(group) : await ThenReadAsync(group, cleared);
@@ -192,6 +196,20 @@ internal sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider ti
         if (errors.Count > GroupLimits.MaxErrors)
             errors = [.. errors.Take(Shown), $"{errors.Count - Shown} more errors are in the log of the node that owns the group."];
         return await ExecuteAsync(group, new GroupCommand.ReportServers(Stamp(), epoch, version, reported, errors));
+    }
+
+    /// <summary>Returns null on success.</summary>
+    private async Task<RecordReply?> SettleLedgerAsync(string group)
+    {
+        try
+        {
+            await settlement.SettleAsync(group);
+            return null;
+        }
+        catch (QuorumUnavailableException e)
+        {
+            return new RecordReply(RecordOutcome.Unknown, Error: e.Message);
+        }
     }
 
     private async Task<RecordReply> ThenReadAsync(string group, RecordReply reply) =>

@@ -40,10 +40,6 @@ internal sealed record RequestClaim(RequestTarget Target, ulong Token, long Sequ
 
     public string Id => Target.Effect.RequestId;
 
-    /// <summary>The effect in a register's content, or null if it holds no executed claim.</summary>
-    public static ScalingEffect? EffectIn(string requestId, ReadOnlySpan<byte> encoded) =>
-        encoded is [ExecutedFormat, ..] ? Decode(requestId, encoded)!.Target.Effect : null;
-
     /// <summary>Null if the register is empty or has another format.</summary>
     public static RequestClaim? Decode(string requestId, ReadOnlySpan<byte> encoded)
     {
@@ -88,6 +84,15 @@ internal sealed record RequestClaim(RequestTarget Target, ulong Token, long Sequ
         if (claim.SeenInPeriod is { } period)
             writer.Unsigned((ulong)period);
     });
+
+    /// <summary>The claim with its outcome. The group's decision holds for every attempt, so it also applies to a shared claim.</summary>
+    public RequestClaim With(ScaleResult decision) => this with
+    {
+        IsExecuted = decision.IsApplied,
+        Rejection = decision.IsApplied ? null : decision.Outcome,
+        Decision = decision,
+        IsShared = true,
+    };
 
     /// <summary>An outcome is final, and a shared claim stays shared.</summary>
     public bool MayBecome(RequestClaim next)

@@ -85,24 +85,10 @@ internal sealed class RequestRegisters(IConsensus consensus)
     public async Task<RequestClaim?> UpdateAsync(RequestClaim claim) =>
         ClaimIn(await WriteTargetAsync(claim.Id, RequestTargetStateMachine.Update(claim)), claim.Id, claim.Token);
 
-    /// <summary>The effect of an executed request, whichever register holds it.</summary>
-    private async Task<ScalingEffect?> FindAsync(string id) => await ReadEffectAsync(id) ?? await ReadClaimedEffectAsync(id);
-
-    /// <inheritdoc cref="IEffectStore.ListAsync"/>
-    public async Task<EffectPage> ListAsync(string after, int limit)
-    {
-        var lists = await Task.WhenAll(IdsAsync(EffectStateMachine.KindName), IdsAsync(RequestTargetStateMachine.KindName));
-        var withEffect = lists[0];
-        var withTarget = lists[1];
-        var ids = withEffect.Union(withTarget, StringComparer.Ordinal).OrderBy(EffectStateMachine.KeyOf).Take(limit).ToArray();
-        var effects = await Task.WhenAll(ids.Select(id => withEffect.Contains(id) ? FindAsync(id) : ReadClaimedEffectAsync(id)));
-        return new EffectPage([.. effects.OfType<ScalingEffect>()], ids.Length == limit ? ids[^1] : null);
-
-        async Task<HashSet<string>> IdsAsync(string kind) =>
-            (await consensus.ListAsync(kind, after, limit)).Select(key => key.Text[(kind.Length + 1)..]).ToHashSet(StringComparer.Ordinal);
-    }
-
-    private async Task<ScalingEffect?> ReadClaimedEffectAsync(string id) => RequestClaim.EffectIn(id, (await ReadTargetAsync(id)).Span);
+    /// <summary>Like <see cref="UpdateAsync"/>, but returns false if the outcome is failed or unknown.</summary>
+    public async Task<bool> TryUpdateAsync(RequestClaim claim) =>
+        (await SendAsync(RequestTargetStateMachine.KeyOf(claim.Id), RequestTargetStateMachine.Update(claim), read: null))
+        .Outcome.Kind == OutcomeKind.Done;
 
     private static RequestClaim? ClaimIn(ReadOnlyMemory<byte> content, string id, ulong token) =>
         RequestClaim.Decode(id, content.Span) is { } claim && claim.Token == token ? claim : null;
@@ -128,9 +114,12 @@ internal sealed class RequestRegisters(IConsensus consensus)
 
     private async Task<(ReadOnlyMemory<byte> Reply, long? Version)> ProposeAsync(RegisterKey key, byte[] command, ReadMode? read)
     {
-        var outcome = (await consensus.ExecuteAsync(key, command, new OperationOptions(read, ProposeHere: true))).Outcome;
+        var outcome = (await SendAsync(key, command, read)).Outcome;
         if (outcome.Kind != OutcomeKind.Done)
             throw new QuorumUnavailableException($"{key}: {outcome.Reason}");
         return (outcome.Reply, outcome.Version);
     }
+
+    private Task<ConsensusAnswer> SendAsync(RegisterKey key, byte[] command, ReadMode? read) =>
+        consensus.ExecuteAsync(key, command, new OperationOptions(read, ProposeHere: true));
 }

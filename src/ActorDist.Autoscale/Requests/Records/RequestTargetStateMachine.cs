@@ -50,6 +50,12 @@ internal sealed class RequestTargetStateMachine : IStateMachine
     /// <summary>Replaces the claim if <see cref="RequestClaim.MayBecome"/> allows it.</summary>
     internal static byte[] Update(RequestClaim claim) => [Format, (byte)Operation.Update, .. claim.Encode()];
 
+    /// <summary>The claim in an <see cref="Update"/> command, or null for any other command or register.</summary>
+    internal static RequestClaim? ClaimUpdatedBy(RegisterKey key, ReadOnlySpan<byte> command) =>
+        key.Kind is KindName && command is [Format, (byte)Operation.Update, ..]
+            ? RequestClaim.Decode(key.Text[(KindName.Length + 1)..], command[HeadBytes..])
+            : null;
+
     /// <summary>Replaces the content if it equals the expected one.</summary>
     internal static byte[] Swap(ReadOnlyMemory<byte> expected, byte[] next) =>
     [

@@ -11,6 +11,7 @@ namespace ActorDist.Autoscale.Requests.Reporting;
 internal sealed class RequestAnswers(GroupStore groups, IConsensus consensus, TimeProvider time)
 {
     private readonly RequestRegisters _registers = new(consensus);
+    private readonly RequestOutcomes _outcomes = new(consensus);
 
     /// <summary>Submits a request. The registers tell whether it is a repeat, because a new owner does not remember it.</summary>
     public async Task<(T Result, RequestReport Report)> SubmitAsync<T>(ScalingEffect effect, Func<Task<T>> submit, Func<T, bool> isFinal)
@@ -24,15 +25,8 @@ internal sealed class RequestAnswers(GroupStore groups, IConsensus consensus, Ti
     }
 
     /// <summary>Reports on earlier attempts. It never applies the request.</summary>
-    public Task<RequestReport> LookUpAsync(ScalingEffect effect) => TryAsync(async () =>
-    {
-        var record = await _registers.ReadAsync(effect.RequestId);
-        if (await FindAsync(effect, record, isRepeat: true) is { } report)
-            return report;
-
-        var isApplied = record.State == RequestState.Claimed && await IsAppliedAsync(record.Claim!);
-        return new RequestReport { IsRepeat = isApplied };
-    });
+    public Task<RequestReport> LookUpAsync(ScalingEffect effect) =>
+        TryAsync(async () => await FindAsync(effect, isRepeat: true) ?? new RequestReport { IsRepeat = false });
 
     /// <summary>
     /// If the ID was first used as an idempotency key, returns the group that the name resolved to at that time. Otherwise null.
@@ -57,25 +51,9 @@ internal sealed class RequestAnswers(GroupStore groups, IConsensus consensus, Ti
         }
     }
 
-    /// <summary>
-    /// Checks the ledger first, because an owner may have crashed before recording the outcome. A ledger entry is dropped only after the
-    /// outcome is recorded.
-    /// </summary>
-    private async Task<bool> IsAppliedAsync(RequestClaim claim)
+    public async Task<RequestReport?> FindAsync(ScalingEffect effect, bool? isRepeat)
     {
-        var group = await groups.Reads.ReadAsync(claim.Target.Group);
-        if (group?.Ledger.DecisionOf(claim.Token) is { } decision)
-            return decision.Outcome is GroupOutcome.Done or GroupOutcome.NoChange;
-
-        var record = await _registers.ReadAsync(claim.Id);
-        return record.State == RequestState.Executed;
-    }
-
-    public async Task<RequestReport?> FindAsync(ScalingEffect effect, bool? isRepeat) =>
-        await FindAsync(effect, await _registers.ReadAsync(effect.RequestId), isRepeat);
-
-    private async Task<RequestReport?> FindAsync(ScalingEffect effect, RequestRecord record, bool? isRepeat)
-    {
+        var record = await _outcomes.CompleteAsync(await _registers.ReadAsync(effect.RequestId));
         if (record.State is RequestState.New or RequestState.Claimed)
             return null;
 

@@ -8,7 +8,7 @@ internal static class RequestPhases
 {
     private const string Route = "route", Create = "create", Claim = "claim", Decide = "decide", Record = "record", Check = "check";
 
-    /// <returns>An empty list if the request has no recorded outcome. The individual messages are more useful in that case.</returns>
+    /// <returns>An empty list if the request has no outcome. The individual messages are more useful in that case.</returns>
     public static IReadOnlyList<TracePhase> Of(IReadOnlyList<TraceRow> rows)
     {
         if (rows.LastOrDefault(row => row.To is TraceRecorder.Client) is not { } reply)
@@ -22,12 +22,14 @@ internal static class RequestPhases
 
         var work = rows.Where(row => row.Sent > owns.Sent && row.Sent < answer.Sent).ToList();
         var writes = Writes(work, rows);
-        var isRecorded = writes.Exists(write => write.Name is Record);
+        var record = rows.FirstOrDefault(row => Same(row.From, owns.From) && Is(row, "accept") && StateOf(row) is "request executed");
+        var isEarly = writes.Exists(write => write.Name is Decide) && record is not null && !HadVote(record, rows, before: answer);
+        var isDecided = isEarly || writes.Exists(write => write.Name is Record);
         var isRead = writes.Count == 0 && answer.Text is "executed" && work.Exists(row => row.To is not null);
         var isKnown = owns.Text.EndsWith(RequestTrace.KnowsAnswer, StringComparison.Ordinal);
-        if (!isRecorded && !isRead && !isKnown)
+        if (!isDecided && !isRead && !isKnown)
             return [];
-        if (!isRecorded)
+        if (!isDecided)
         {
             var text = isKnown ? "remembers the outcome" : "finds the outcome on the replicas";
             writes = [new TracePhase(Check, owns.From, To: null, text, owns.SentMs)];
@@ -39,13 +41,19 @@ internal static class RequestPhases
         [
             new(Route, TraceRecorder.Client, reply.From, submit?.Text ?? "submit", 0),
             new(Route, reply.From, isForwarded ? owns.From : null, $"{owns.From} {owns.Text.Split(',')[0]}", submit?.SentMs),
-            .. writes,
+            .. writes.Where(write => !isEarly || write.Name is not Record),
         ];
         if (isForwarded)
             phases.Add(new TracePhase("reply", owns.From, reply.From, answer.Text, answer.SentMs));
         phases.Add(new TracePhase("reply", reply.From, TraceRecorder.Client, answer.Text, reply.SentMs));
+        if (isEarly)
+            phases.Add(Round(Record, record!, rows));
         return phases;
     }
+
+    /// <summary>The record starts together with an early answer, so only its votes tell whether the answer waited for it.</summary>
+    private static bool HadVote(TraceRow accept, IReadOnlyList<TraceRow> rows, TraceRow before) =>
+        rows.Any(row => Is(row, "accepted") && Same(row.Key, accept.Key) && row.Sent > accept.Sent && row.Received < before.Sent);
 
     /// <summary>The accept rounds that the owner waited for. If a phase took several, the last one stands for it.</summary>
     private static List<TracePhase> Writes(List<TraceRow> work, IReadOnlyList<TraceRow> rows)

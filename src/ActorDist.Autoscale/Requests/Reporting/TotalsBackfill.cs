@@ -14,6 +14,7 @@ internal sealed class TotalsBackfill(IConsensus consensus, IEffectStore requests
     private const int WritesAtOnce = 32;
 
     private readonly RequestRegisters _registers = new(consensus);
+    private readonly RequestOutcomes _outcomes = new(consensus);
 
     /// <summary>Returns the groups with complete totals. If no group has a gap, it reads nothing.</summary>
     /// <exception cref="QuorumUnavailableException">No quorum answered.</exception>
@@ -58,10 +59,10 @@ internal sealed class TotalsBackfill(IConsensus consensus, IEffectStore requests
         var record = await ReadAsync(id);
         if (IsInGap(record, gaps) && record.State is RequestState.Claimed or RequestState.Keyed)
         {
-            // The group may have applied an interrupted request. A lookup records that.
+            // The group may have applied an interrupted request. A lookup records that, but may not wait for the record.
             if ((await requests.ReadAsync(id)).Error is { } error)
                 throw new QuorumUnavailableException($"Request {id} could not be read: {error}.");
-            record = await ReadAsync(id);
+            record = await _outcomes.CompleteAsync(await ReadAsync(id));
         }
 
         return IsInGap(record, gaps) && record.Effect == record.Target!.Effect ? record : null;

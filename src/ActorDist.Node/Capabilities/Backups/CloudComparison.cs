@@ -4,6 +4,7 @@ using ActorDist.Autoscale.Convergence.Planning;
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Registers;
@@ -34,7 +35,8 @@ internal sealed partial class CloudComparison(
             return null;
 
         // The lost cluster may have fired the runs that are due. If they fired after the comparison, they would count twice.
-        var parts = new ConvergenceParts(new RegisterGroupRecords(consensus, time), cloud, settings, time);
+        var records = new RegisterGroupRecords(consensus, new LedgerSettlement(consensus), time);
+        var parts = new ConvergenceParts(records, cloud, settings, time);
         var schedules = await ScheduleRunner.CatchUpAsync(group, parts, NoLogger.Instance, cancellation);
         if (await ReadAsync(group) is not { Status: not GroupStatus.Deleting } state)
             return null;

@@ -37,6 +37,7 @@ internal sealed class NodeMutant(string name, params string[] catchers) : IMutan
         new("forgotten-names", "late-retry"),
         new("names-soon-forgotten", "late-retry"),
         new("records-dropped-early", "late-retry"),
+        new("record-never-written", "late-retry"),
         new("names-looked-up-anew", "late-retry"),
         new("sloppy-owner", "double-execution"),
         new("ack-without-write", "rebalance-under-load"),

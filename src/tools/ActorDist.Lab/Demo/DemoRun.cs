@@ -87,7 +87,10 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
         // Skip the timed kill if the audit has already failed, because broken nodes may never reach the state that it waits for.
         var caught = auditor.Audit.IsViolated ? [] : await timing.FreezeAsync(cancellation);
         if (caught.Count > 0)
-            timeline.Event("frozen", $"{victim.Name} with {caught.Count} requests applied but not recorded; {timing.Sent} extra requests found that moment");
+        {
+            var found = $"{timing.Sent} extra requests found that moment";
+            timeline.Event("frozen", $"{victim.Name} with {caught.Count} requests applied but not answered; {found}");
+        }
 
         var takenOver = new TaskCompletionSource();
         var gap = OutageTraffic / Math.Max(1, requests.Count - before);

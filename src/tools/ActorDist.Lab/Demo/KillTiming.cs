@@ -6,7 +6,7 @@ using ActorDist.Harness.Requests;
 namespace ActorDist.Lab.Demo;
 
 /// <summary>
-/// Freezes a node at the worst moment for a crash: a group has applied one of its requests, and the outcome is not recorded. That moment
+/// Freezes a node at the worst moment for a crash: a group has applied one of its requests, and the client has no answer. That moment
 /// lasts milliseconds, so this sends the node a burst of extra requests, pauses it, looks through a survivor, and retries on a miss.
 /// </summary>
 /// <param name="victim">The node to freeze.</param>
@@ -50,9 +50,9 @@ internal sealed class KillTiming(NodeProcess victim, NodeClient witness, Request
             Task<TimeSpan>? pause = null;
             Send(burst, timing, () => pause = Task.Run(() => PauseAsync(cancellation), cancellation), cancellation);
             var pausing = await pause!;
-            var (applied, caught) = await LookAsync(burst, before, prefix, cancellation);
-            // In the first attempts, require two interrupted requests, because the record of a single one could still be on its way to the
-            // replicas.
+            var (applied, caught) = await LookAsync(burst, before, cancellation);
+            // In the first attempts, require two interrupted requests, because the node may already have sent the record of one. Its
+            // retry would then not need the ledger.
             if (caught.Length >= (attempt < MaxAttempts / 3 ? 2 : 1))
                 return caught;
             await victim.ResumeAsync(cancellation);
@@ -94,15 +94,13 @@ internal sealed class KillTiming(NodeProcess victim, NodeClient witness, Request
         return clock.Elapsed;
     }
 
-    private async Task<(int Applied, string[] Unrecorded)> LookAsync(
-        ScalingRequest[] burst, int[] before, string prefix, CancellationToken cancellation)
+    private async Task<(int Applied, string[] Unanswered)> LookAsync(ScalingRequest[] burst, int[] before, CancellationToken cancellation)
     {
         try
         {
             var after = await SizesAsync(burst, cancellation);
-            var applied = burst.Where((_, i) => after[i] != before[i]).ToList();
-            var unrecorded = applied.Except(await witness.EffectsAsync(cancellation, prefix)).Select(request => request.RequestId);
-            return (applied.Count, [.. unrecorded.Where(id => !flow.Acknowledged.ContainsKey(id))]);
+            var applied = burst.Where((_, i) => after[i] != before[i]).Select(request => request.RequestId).ToList();
+            return (applied.Count, [.. applied.Where(id => !flow.Acknowledged.ContainsKey(id))]);
         }
         catch (HttpRequestException)
         {

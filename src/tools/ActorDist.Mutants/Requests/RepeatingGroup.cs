@@ -4,8 +4,7 @@ using ActorDist.Core.StateMachines;
 namespace ActorDist.Mutants.Requests;
 
 /// <summary>Broken: a group applies a scaling request once more. Its replies and the request's records stay as they should be.</summary>
-/// <param name="onRetry">Whether it does so when a decided request arrives again, instead of on the request's first arrival.</param>
-internal sealed class RepeatingGroup(bool onRetry) : IStateMachine
+internal sealed class RepeatingGroup : IStateMachine
 {
     private readonly ScalingGroupStateMachine _own = new();
 
@@ -24,7 +23,7 @@ internal sealed class RepeatingGroup(bool onRetry) : IStateMachine
         var (batch, group) = (ScaleBatch.Decode(body.Span), GroupStateEncoding.Decode(correct.Content));
         foreach (var (request, result) in batch.Requests.Zip(batch.DecodeReply(correct.Reply.Span).Results))
         {
-            if (result.Status == ScaleStatus.Decided && Resizes(current, batch with { Requests = [request] }) != onRetry)
+            if (result.Status == ScaleStatus.Decided && Resizes(current, batch with { Requests = [request] }))
                 group = GroupDecisions.Decide(group, request.Command).Group!;
         }
 

@@ -1,4 +1,5 @@
 using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
 using ActorDist.SimulationHost.Checks.Failover;
@@ -16,21 +17,27 @@ internal sealed class RequestTrap(IConsensus own) : IConsensus
     /// <summary>How long a trapped batch is held: far longer than the fault injector needs to notice it.</summary>
     private static readonly TimeSpan Hold = TimeSpan.FromSeconds(5);
 
+    /// <summary>The time that an answer gets to reach its client before the crash.</summary>
+    private static readonly TimeSpan AnswerTime = TimeSpan.FromMilliseconds(20);
+
     /// <summary>The number of faults on this node's links. While there is one, some batches arrive late.</summary>
     public int LinkFaults { get; set; }
 
-    /// <summary>The node is about to crash, so the answers to its batches are held back.</summary>
+    /// <summary>The node is about to crash, so half of its batches get no answer, and the others no record.</summary>
     public bool IsArmed { get; set; }
 
     public bool HasCaught { get; private set; }
 
     public Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options)
     {
-        // The probes measure the node's own delay.
+        var recorded = IsArmed ? RequestTargetStateMachine.ClaimUpdatedBy(key, body.Span) : null;
+        if (recorded is { IsExecuted: true } && !IsProbe(recorded.Target.Group))
+            return HoldRecordAsync(Execute);
+
         var isBatch = key.Kind is ScalingGroupStateMachine.KindName && ScaleBatch.Is(body.Span);
-        if (!isBatch || key.Text.Contains(ProbeClient.Tenant, StringComparison.Ordinal))
+        if (!isBatch || IsProbe(key.Text))
             return Execute();
-        if (IsArmed)
+        if (IsArmed && Random.Shared.Next(2) == 0)
             return HoldAsync(Execute());
         return LinkFaults > 0 && Random.Shared.Next(LateOneIn) == 0 ? DelayAsync(Execute) : Execute();
 
@@ -57,6 +64,17 @@ internal sealed class RequestTrap(IConsensus own) : IConsensus
             await MachineFaults.SleepAsync(seconds);
             return await execute();
         }
+    }
+
+    /// <summary>The probes measure the node's own delay, so they are never held.</summary>
+    private static bool IsProbe(string group) => group.Contains(ProbeClient.Tenant, StringComparison.Ordinal);
+
+    private async Task<ConsensusAnswer> HoldRecordAsync(Func<Task<ConsensusAnswer>> record)
+    {
+        await Task.Delay(AnswerTime, CancellationToken.None);
+        HasCaught = true;
+        await Task.Delay(Hold, CancellationToken.None);
+        return await record();
     }
 
     private async Task<ConsensusAnswer> HoldAsync(Task<ConsensusAnswer> batch)

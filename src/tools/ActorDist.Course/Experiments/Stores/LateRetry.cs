@@ -9,7 +9,7 @@ namespace ActorDist.Course.Experiments.Stores;
 
 /// <summary>
 /// Retries an increment on every node after its idempotency key has left the register's built-in history. Also retries a group deletion
-/// after a new group has taken the name.
+/// after a new group has taken the name, and looks for a scaling request after its group is gone.
 /// </summary>
 internal sealed class LateRetry : IClusterExperiment
 {
@@ -19,6 +19,8 @@ internal sealed class LateRetry : IClusterExperiment
     private const int AtOnce = 16;
     private const string Register = "v1/registers/sold";
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan DeletionTimeout = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan DeletionInterval = TimeSpan.FromMilliseconds(200);
 
     /// <inheritdoc/>
     public string Name => "late-retry";
@@ -33,7 +35,7 @@ internal sealed class LateRetry : IClusterExperiment
         + "retry gets that result instead of running again.";
 
     /// <inheritdoc/>
-    public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
+    public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []) with { Cloud = CloudSpec.Of(freePort: true) };
 
     /// <inheritdoc/>
     public async Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation)
@@ -53,6 +55,9 @@ internal sealed class LateRetry : IClusterExperiment
 
         if (await RetryOpenCallAsync(cluster, cancellation) is { } violation)
             return Finding.Violated(violation);
+
+        if (!await OutlivesItsGroupAsync(cluster, cancellation))
+            return Finding.Violated("an acknowledged scaling request is no longer listed after its group was deleted");
 
         var sold = await NodeHttp.GetAsync<long>(new Uri(cluster.Nodes[0].Spec.Http, Register), Patience, cancellation);
         (string, long)[] counts = [("others", Others), ("sent again", cluster.Nodes.Count), ("sold", sold)];
@@ -74,6 +79,23 @@ internal sealed class LateRetry : IClusterExperiment
         return again == first ? null : $"a call that was still open returned {first}, but its retry returned {again}";
 
         string KeyOf(long call) => string.Create(CultureInfo.InvariantCulture, $"actordist-auto.0.ack.1.{call}.{number}");
+    }
+
+    private static async Task<bool> OutlivesItsGroupAsync(ExperimentCluster cluster, CancellationToken cancellation)
+    {
+        var groups = new GroupClient(cluster.Nodes[0].Spec.Http, "acme");
+        var group = await groups.CreateAsync("api", most: 1, [], "only api", cancellation);
+        var request = new ScalingRequest("before-deletion", "acme/api", 1);
+        var reply = await cluster.Nodes[0].Client.SubmitAsync(request, Patience, cancellation);
+        if (reply.Effect != request)
+            throw new ClusterException($"the scaling request was not executed, so its deletion would test nothing: {reply.Error}");
+
+        await groups.DeleteAsync(group.Id, cancellation);
+        if (!await Polling.UntilAsync(IsGoneAsync, DeletionTimeout, DeletionInterval, cancellation))
+            throw new ClusterException($"the group 'api' still exists {DeletionTimeout.TotalSeconds} s after its deletion");
+        return (await cluster.Nodes[^1].Client.EffectsAsync(cancellation)).Contains(request);
+
+        async Task<bool> IsGoneAsync(CancellationToken stop) => !(await groups.ListAsync(stop)).Contains(group.Id, StringComparer.Ordinal);
     }
 
     private static async Task<bool> IsSuccessorLeftAsync(ExperimentCluster cluster, CancellationToken cancellation)

@@ -54,6 +54,9 @@ internal sealed class GroupLifecycle
         await _cloud.HealAsync();
         await _traffic.LookUpUnansweredAsync(_script);
         await _traffic.ListAsync(_script);
+        var unlisted = await _traffic.FindUnlistedAsync(_script);
+        _script.Require(unlisted is null, $"{unlisted}");
+
         // A group is either deleted in whatever state it is, or must converge after the faults.
         var isDeleted = _script.Step > Rounds && _script.Any(true, false);
         await CheckAsync(isDeleted ? _place.Checks : new CheckCounts());
@@ -130,6 +133,7 @@ internal sealed class GroupLifecycle
         await DeleteAsync(_tenant.GroupId);
         await DeleteAsync(_tenant.NeighbourId);
         _restored.Deleted = _place.Run.Now;
+        _script.AtTheEnd(() => _traffic.FindUnlistedAsync(_script));
         var name = GroupTenant.Neighbour.Settings.Name;
         _script.Expect("the status of an old request for a deleted group", 200, (await _tenant.AddOneAsync("first", name)).Status);
         var (sent, isDone) = (_tenant.Now, (await _tenant.AddOneAsync("last", name)).IsDone);

@@ -99,6 +99,21 @@ internal sealed class GroupTraffic(WorkloadPlace place, GroupTenant tenant)
             await AttemptAsync(client, sent, GroupRoute.Lookup);
     }
 
+    /// <summary>Describes an acknowledged scaling request that the listing lacks, or returns null.</summary>
+    public async Task<string?> FindUnlistedAsync(Script client)
+    {
+        var acknowledged = _sent.Where(each => each.IsExecutedRequest).Select(each => each.Id).ToList();
+        if (acknowledged.Count == 0)
+            return null;
+
+        // IDs are listed in order, and this tenant's all start with its name.
+        var reply = await client.GetAsync($"v1/requests?after={tenant.Name}-&limit={_sent.Count + 2}");
+        client.Expect("the status of the list of requests", 200, reply.Status);
+        var listed = reply.Json["effects"]!.AsArray().Select(each => $"{each!["requestId"]}");
+        var missing = acknowledged.Except(listed, StringComparer.Ordinal).FirstOrDefault();
+        return missing is null ? null : $"the acknowledged request {missing} is not listed";
+    }
+
     public async Task<bool> HasConvergedAsync(Script client) =>
         await GetAsync(client, $"/{tenant.GroupId}/explain", json => [StateOf(json) with { IsConverged = !(bool)json["dirty"]! }])
             is [{ IsConverged: true }];

@@ -39,6 +39,9 @@ internal sealed class RestoredGroup(Script script, GroupTenant tenant, GroupTraf
 
         var traffic = original.Rewind(point.Began / 1e9, point.Ended / 1e9);
         await traffic.ShowAsync(script);
+        if (await traffic.FindUnlistedAsync(script) is { } unlisted)
+            return unlisted;
+
         // Compare the protections first, because a resend would repair a lost one.
         var facts = await cloud.FactsAsync();
         var (audit, servers) = (new ServerAudit(traffic.Calls(), facts), await ServersAsync());
