@@ -12,8 +12,11 @@ namespace ActorDist.Cluster.Transactions;
 /// </summary>
 internal sealed class CommitMarkerCleanup(ConsensusClient registers, NodeDirectory directory)
 {
-    /// <summary>The longest delay of a removal, in milliseconds. A crash in this window leaves markers of a few bytes each.</summary>
-    private const long MaxDelayMs = 2000;
+    /// <summary>
+    /// The longest delay of a removal, in milliseconds. Within it, most busy registers get another vote from this node. A crash in this
+    /// window leaves markers of a few bytes each.
+    /// </summary>
+    private const long MaxDelayMs = 60_000;
 
     /// <summary>Due times are rounded to this many milliseconds, so that removals share frames and fsyncs.</summary>
     private const long RoundingMs = 250;
@@ -58,6 +61,20 @@ internal sealed class CommitMarkerCleanup(ConsensusClient registers, NodeDirecto
             return _markers.Remove(key, out var markers) ? markers : [];
     }
 
+    /// <summary>Removes a transaction's markers without the delay, if their removal is scheduled.</summary>
+    public async Task RemoveNowAsync(TransactionLock transaction)
+    {
+        List<(RegisterKey, ReadOnlyMemory<byte>)> removals = [];
+        lock (_lock)
+        {
+            foreach (var participant in transaction.Participants)
+                Take(participant.Key, transaction.Transaction, removals);
+        }
+
+        if (removals.Count > 0)
+            await registers.ExecuteAllAsync(removals);
+    }
+
     private async Task SweepAsync()
     {
         while (UntilNext() is { } wait)
@@ -86,18 +103,22 @@ internal sealed class CommitMarkerCleanup(ConsensusClient registers, NodeDirecto
             while (due.Count < BatchSize && _queue.TryPeek(out var next) && next.Due <= Environment.TickCount64)
             {
                 _queue.Dequeue();
-
-                // A vote has already carried this removal.
-                if (!_markers.TryGetValue(next.Key, out var markers) || !markers.Remove(next.Transaction))
-                    continue;
-
-                var step = new TransactionStep(StepKind.Forget, new TransactionLock(next.Transaction, [], Write: null), default);
-                due.Add((new RegisterKey(next.Key), step.Encode()));
-                if (markers.Count == 0)
-                    _markers.Remove(next.Key);
+                Take(next.Key, next.Transaction, due);
             }
         }
 
         return due;
+    }
+
+    private void Take(string key, OpId transaction, List<(RegisterKey, ReadOnlyMemory<byte>)> removals)
+    {
+        // A vote has already carried this removal.
+        if (!_markers.TryGetValue(key, out var markers) || !markers.Remove(transaction))
+            return;
+
+        var step = new TransactionStep(StepKind.Forget, new TransactionLock(transaction, [], Write: null), default);
+        removals.Add((new RegisterKey(key), step.Encode()));
+        if (markers.Count == 0)
+            _markers.Remove(key);
     }
 }

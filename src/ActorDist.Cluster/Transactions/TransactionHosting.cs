@@ -13,7 +13,7 @@ internal static class TransactionHosting
         services.AddSingleton<CommitMarkerCleanup>();
         services.AddSingleton<Settlements>();
         services.AddSingleton<TransactionLocks>();
-        services.AddSingleton<AbandonedLockHandler>(provider => provider.GetRequiredService<TransactionLocks>().ResolveAsync);
+        services.AddSingleton<AbandonedLockHandler>(provider => provider.GetRequiredService<TransactionLocks>().ClearAsync);
         services.AddSingleton<IConsensus, LockAwareConsensus>();
         services.AddSingleton<TransactionReads>();
         services.AddSingleton<TransactionVotes>();

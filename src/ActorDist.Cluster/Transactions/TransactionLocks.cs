@@ -133,6 +133,13 @@ internal sealed class TransactionLocks(ConsensusClient registers, Settlements se
             markers.Add(transaction);
     }
 
+    /// <summary>Ends a transaction whose lock or marker keeps a deleted register from being collected.</summary>
+    public async Task ClearAsync(TransactionLock transaction)
+    {
+        await ResolveAsync(transaction);
+        await markers.RemoveNowAsync(transaction);
+    }
+
     /// <summary>The command that reads a register which takes part in transactions.</summary>
     public static byte[] GetOf(RegisterKey key) => key.Kind.SequenceEqual(RegisterStateMachine.KindName) ? Get : GetResult;
 

@@ -1,4 +1,5 @@
 using System.Text;
+using ActorDist.Cluster.Registers.Collection;
 using ActorDist.Cluster.Registers.Fairness;
 using ActorDist.Cluster.Tests.Backups;
 using ActorDist.Cluster.Transactions;
@@ -83,6 +84,23 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
         var answer = await nodes.All["n2"].Transactions.ExecuteAsync(new TransactionRequest([], TransactionText.Steps($"put {full} 1; put {other} 1"), []));
 
         Assert.True(answer.Outcome == OutcomeKind.Done, answer.Error);
+    }
+
+    [Fact]
+    public async Task The_collector_removes_the_markers_of_a_dead_coordinator_without_the_usual_delay()
+    {
+        string[] names = [$"a{Guid.NewGuid():N}", $"b{Guid.NewGuid():N}"];
+        var transaction = await VoteAsync(names, voted: 2);
+        var locks = nodes.All["n1"].Part<TransactionLocks>();
+        await locks.SendStepAsync(StepKind.Commit, transaction);
+        Assert.Equal(2, await CountMarkersAsync());
+
+        await nodes.All["n2"].Part<AbandonedLockHandler>()(transaction);
+
+        Assert.Equal(0, await CountMarkersAsync());
+
+        async Task<int> CountMarkersAsync() => (await locks.ReadAllAsync([.. names.Select(TransactionPlan.Key)], seesUncommitted: null))
+            .Sum(register => register!.Value.Now.Locks?.Open.Count ?? 0);
     }
 
     [Fact]
