@@ -176,6 +176,8 @@ run_verbosely() {
 # A busy machine cannot disturb virtual time. So the simulated system tests run in parallel, in the CPU time that real nodes leave idle.
 run_system_tests() {
   local method threads simulated=()
+  # Real nodes live for seconds here, so they start counting calls as late as those of cluster.sh.
+  local jit_delay=${DOTNET_TC_CallCountingDelayMs:-BB8}
   # xunit joins two filters on traits with "or", so the tier and this trait are listed separately.
   methods_of "$1" ${selection[@]+"${selection[@]}"} >"$results/selected.txt"
   methods_of "$1" --filter-trait time=simulated | comm -12 - "$results/selected.txt" >"$results/simulated.txt"
@@ -188,10 +190,10 @@ run_system_tests() {
       selection=(--filter-method ${simulated[@]+"${simulated[@]}"})
       niceness=19 run_verbosely "$1-simulated" --parallel all --max-threads "$threads"
     ) &
-    run_verbosely "$1" --filter-not-method ${simulated[@]+"${simulated[@]}"}
+    DOTNET_TC_CallCountingDelayMs=$jit_delay run_verbosely "$1" --filter-not-method ${simulated[@]+"${simulated[@]}"}
     wait $!
   else
-    run_verbosely "$1"
+    DOTNET_TC_CallCountingDelayMs=$jit_delay run_verbosely "$1"
   fi
 }
 

@@ -76,7 +76,7 @@ internal sealed class AutoscalePalette(
             .WithArgument(b => b.WithName("count").WithDescription($"requests, 1 to {RequestLoad.MaxCount}")
                 .WithSwitch("-n").WithSwitch("-N").WithDefaultValues("1000", "100"))
             .WithArgument(b => b.WithName("concurrency").WithDescription($"concurrent requests, 1 to {RequestLoad.MaxConcurrency}")
-                .WithSwitch("-c").WithSwitch("-C").WithDefaultValues("16", "64"))
+                .WithSwitch("-c").WithSwitch("-C").WithDefaultValues("64", "16"))
             .WithArgument(b => b.WithName("prefix").WithDescription("the prefix of the IDs; reusing it resends the same requests")
                 .WithSwitch("-p").WithSwitch("-P"))
             .IsStreaming().Build(),

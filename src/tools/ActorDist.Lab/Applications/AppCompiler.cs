@@ -103,7 +103,9 @@ internal static class AppCompiler
 
             // The launcher's JIT settings suit nodes. They would slow the compiler server down.
             var command = Cli.Wrap(AppLaunch.Dotnet).WithArguments(arguments).WithWorkingDirectory(Path.GetDirectoryName(project)!)
-                .WithEnvironmentVariables(variables => variables.Set("DOTNET_TC_CallCountThreshold", value: null));
+                .WithEnvironmentVariables(variables => variables
+                    .Set("DOTNET_TC_CallCountThreshold", value: null)
+                    .Set("DOTNET_TC_CallCountingDelayMs", value: null));
             var build = await Tool.ResultOfAsync(command, cancellation);
             if (!build.IsSuccess)
                 throw new ClusterException(DescribeFailure(project, build.StandardOutput + build.StandardError));

@@ -9,7 +9,7 @@ namespace ActorDist.Lab.Applications;
 /// <summary>Tells the user in which environment an application runs, and what differs from <c>dotnet run</c>.</summary>
 internal static class LaunchNotice
 {
-    private static readonly string[] JitSettings = ["DOTNET_TieredPGO", "DOTNET_TC_CallCountThreshold"];
+    private static readonly string[] JitSettings = ["DOTNET_TieredPGO", "DOTNET_TC_CallCountThreshold", "DOTNET_TC_CallCountingDelayMs"];
 
     /// <summary>No lines for ActorDist nodes.</summary>
     public static IEnumerable<string> Of(ClusterHome home, ClusterSpec spec)
