@@ -39,7 +39,7 @@ internal static class BenchRegistersCommand
 
     private static readonly Option<bool> Leader = new("--leader")
     {
-        Description = "Send all etcd requests to its leader. By default, clients are spread over all members.",
+        Description = "Send the requests of concurrent etcd clients to its leader. By default, each client calls all members in turn.",
     };
 
     private static readonly Option<string> Profile = new Option<string>("--profile")

@@ -26,8 +26,12 @@ internal sealed class ClosedLoop(ISystemUnderTest system, int keys, Idempotency 
         warmUp,
         window,
         (number, meter, to, bound) =>
-            WorkAsync(new BenchClient(number, system.Endpoints, keys, hotKey, idempotency), choose, meter, to, bound),
+            WorkAsync(new BenchClient(number, EndpointsFor(clients), keys, hotKey, idempotency), choose, meter, to, bound),
         cancellation);
+
+    /// <summary>One client measures latency, which a forwarding hop decides. So it calls all members in turn, on every system.</summary>
+    private IReadOnlyList<IRegisterEndpoint> EndpointsFor(int clients) =>
+        clients == 1 ? [.. system.Members.Select(member => member.Endpoint)] : system.Endpoints;
 
     private static async Task<LoadMeter> WorkAsync(
         BenchClient client, Func<BenchClient, OperationKind> choose, LoadMeter meter, long to, CancellationTokenSource bound)
