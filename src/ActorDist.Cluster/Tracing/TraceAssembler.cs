@@ -23,14 +23,22 @@ internal sealed class TraceAssembler
         var order = CausalOrder();
         var (afterRequest, starts) = (AfterRequest(order), Starts(order).ToHashSet());
         var (own, working) = (new HashSet<string>(StringComparer.Ordinal), new HashSet<(string Node, string Exchange)>());
+
+        // The owner of a request records it after its reply, in a register that has the request's name.
+        var owners = new HashSet<(string Node, string Name)>();
         foreach (var each in order)
         {
             var (kind, message, peer, _, _, _) = each.Step;
+            var name = message.Subject.Split('/', 2)[^1];
             var isWorking = kind == StepKind.Send ? working.Any(job => Same(job.Node, each.Node)) : !_lanes.ContainsKey(peer);
-            if (starts.Contains(each) && isWorking && IsCovered(each))
+            var isRecording = kind == StepKind.Send && message.Type is "accept" && owners.Contains((each.Node, name));
+            if (starts.Contains(each) && (isWorking || isRecording) && IsCovered(each))
                 own.Add(each.Exchange);
             if (!each.IsClients && !own.Contains(each.Exchange))
                 continue;
+
+            if (kind == StepKind.Receive && message.Type is "submit")
+                owners.Add((each.Node, name));
 
             // Track which nodes are working on the operation: from receiving it until they reply or hand it to the shard's owner.
             if (kind == StepKind.Receive && (each.IsClients || message.Type is "forward" or "submit"))

@@ -22,6 +22,17 @@ public sealed class PbmTablesSpec(ThreeNodes cluster) : ClusterTest(cluster)
     }
 
     [Fact]
+    public async Task A_scaling_trace_shows_the_record_even_if_it_starts_after_the_reply()
+    {
+        // About one record in three does.
+        for (var i = 0; i < 12; i++)
+        {
+            var lines = await TableAsync(Cluster.Nodes[0], $"autoscale submit -i recorded-{i} -g recorded -c 1 --trace");
+            Assert.Contains(lines, cells => cells[0] is "record");
+        }
+    }
+
+    [Fact]
     public async Task A_table_keeps_a_value_in_its_cell()
     {
         await Cluster.PbmAsync(Cluster.Nodes[0], "register", "put", "-k", "cell-a", "-v", "a | b");
